@@ -19,9 +19,10 @@ struct TryArguments {
   bool is_verbose = false;
   Format format = Format::text;
   std::vector<ReportTarget> reports;
-  std::string board_file;               // --write-board
-  std::string settings_file;            // --save
-  std::string review_file;              // --review
+  std::string board_file;     // --write-board
+  std::string settings_file;  // --save
+  std::string review_file;    // --review or --accept
+  bool accepts = false;
   std::optional<std::string> baseline;  // --baseline
   bool fails_on_regression = false;     // --fail-on regression
   std::vector<std::string> all;         // --all

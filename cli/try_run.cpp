@@ -9,6 +9,7 @@
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
+#include "cli/try_accept.hpp"
 #include "cli/try_all.hpp"
 #include "cli/try_option_files.hpp"
 #include "cli/try_output.hpp"
@@ -160,7 +161,8 @@ void print_input_warnings(const trial::TrialOptions& options, Console& console) 
 }
 
 // A trial from a file is reviewed in that file, with the options of its command line.
-std::string review_command(const TryArguments& arguments, const trial::TrialOptions& as_given) {
+std::string review_command(const char* option, const TryArguments& arguments,
+                           const trial::TrialOptions& as_given) {
   const bool has_file = !arguments.scenario.empty() &&
                         (as_given.command.empty() || as_given.command.front() != arguments.scenario);
   const auto [start, command] =
@@ -170,7 +172,7 @@ std::string review_command(const TryArguments& arguments, const trial::TrialOpti
     file = "trial-" + std::to_string(number) + ".json";
   const std::string_view program = "ackboard try ";
   const std::string words =
-      std::string(program) + "--review " + file_word(file) + " " + start.substr(program.size());
+      std::string(program) + option + " " + file_word(file) + " " + start.substr(program.size());
   return words.substr(0, words.size() - 1) + (command == " --" ? "" : command);
 }
 
@@ -282,11 +284,13 @@ ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options
       !error.empty())
     return report_bad_input(error, "", arguments.format, console);
   const Node stored = parse_document(as_utf8(read_whole_file(file).value_or(""))).root.value_or(Node{});
+  const trial::TrialOptions of_trial = options;
   if (!arguments.options.setting("contract").empty() && node_at(stored, "try").find("contract") != nullptr)
     return report_bad_input("--contract would replace the answers in " + file + ", so leave it out", "",
                             arguments.format, console);
   if (options.setting("contract").empty()) options.settings["contract"] = to_save.settings["contract"] = "{}";
   ReviewSaver saver(file, to_save, options.setting("contract"), console);
+  if (arguments.accepts) return accept_questions(of_trial, saver, console);
   options.reviews = true;
   options.fails_fast = false;
   ReviewTrials trials(arguments, options, saver, console, plain);
@@ -360,7 +364,9 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   const InterruptWatch watch(kTrialStopTime);
   if (arguments.shards > 0) return run_trial_shard(arguments, options, board, console, plain.out);
   trial::TrialAnswer answer = with_trial_progress(options, console, trial::run_parallel_trial);
-  answer.review_command = review_command(arguments, as_given);
+  answer.review_command = review_command("--review", arguments, as_given);
+  if (keep_questions(options, answer))
+    answer.accept_command = review_command("--accept", arguments, as_given);
   compare_with_board(answer, board, options);
   return report_trial(arguments, {answer, board, options, status_of(answer), consumer_file(options, board)},
                       masked, plain.out);

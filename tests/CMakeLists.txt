@@ -84,7 +84,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part Effects FirstRun Isolation Clients WholeTrials)
     ackboard_script_test("mocked hosts: ${part}" long try/mocks.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
-  foreach(part Keys.test_a_key_counts_only_where_the_api_reads_it Keys.test_a_key_at_an_unknown_host_is_a_guess
+  foreach(part Keys.test_a_key_counts_only_where_the_api_reads_it Keys.test_a_key_at_an_unknown_host_is_a_question
                Siblings.test_two_types_must_not_repeat_a_credit Databases.test_a_deadlock_in_mysql_rolls_back
                Steps.test_a_read_without_a_payment_id_gets_an_error Orders.test_another_type_can_come_first)
     ackboard_script_test("known APIs: ${part}" extended-try try/known_apis.py $<TARGET_FILE:ackboard> ${part})
@@ -177,7 +177,9 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("try judges a sample of known consumers" extended-try try/known_trials.py $<TARGET_FILE:ackboard>
                        wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug
                        retry_limit retry_limit:bug local_times:no_rescue own_retry_swept:bug own_retry_timer
-                       two_tables:bug two_listeners two_listeners:bug monthly:today one_second_listed:bug)
+                       two_tables:bug two_listeners two_listeners:bug monthly:today one_second_listed:bug
+                       broken_print_runs "broken_csv*" broken_counter_file correct_receipt_file broken_flush_all
+                       broken_invoice_files broken_unseen_work correct_named_pipe refund_updated pings_loading_redis daily_fees)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/applications")

@@ -65,15 +65,9 @@ std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
                              ? " For BullMQ and pg-boss, leave out --unfinished, so that Ackboard ends the "
                                "locks itself."
                              : "");
-    case Doubt::other_call:
-      return "Check whether that request moves money. Your consumer sends it only after a fault, so Ackboard "
-             "has nothing to compare it with. To allow it, add --compare \"not PATH\".";
     case Doubt::ignored:
       return "If each payment must count, deduplicate by the ID of the payment or invoice. If the effect "
              "rightly happens once for each customer, add --skip related.";
-    case Doubt::unclear:
-      return "If this difference is harmless, add --compare \"not " + boost::join(row.unclear, ", not ") +
-             "\". If it is a bug, add --compare \"" + boost::join(row.unclear, ", ") + "\".";
     case Doubt::may_have_expired:
       return "Finish a payment however late its redelivery comes. If the change rightly lasts for less than "
              "a day, add --skip \"next day\".";
@@ -100,7 +94,7 @@ std::string advice_on_unseen_effects(const TrialAnswer& answer) {
   if (answer.is_watch_refused && answer.other_servers.empty())
     return "Run the trial where Ackboard can install a seccomp listener, which it needs to see SQLite. This "
            "system refused it, as happens when another listener exists, such as that of WSL 2 with mirrored "
-           "networking. Ackboard never sees a plain file.";
+           "networking. Ackboard injects no fault at a write to a plain file.";
   const std::string servers =
       answer.other_servers.empty()
           ? ""
@@ -108,7 +102,8 @@ std::string advice_on_unseen_effects(const TrialAnswer& answer) {
   return "Let Ackboard see the write, so that it can inject faults around it: add --database for PostgreSQL, "
          "--smtp for mail, or --proxy NAME=HOST:PORT for any other server." +
          servers +
-         " Ackboard sees SQLite only on Linux 5.8 or later and without sudo, and never a plain file.";
+         " Ackboard sees SQLite only on Linux 5.8 or later and without sudo, and injects no fault at a write "
+         "to a plain file.";
 }
 
 }  // namespace

@@ -170,9 +170,7 @@ enum class Doubt : std::uint8_t {
   not_hit,
   put_off,           // the guest still wants to be asked later: a long lease, or it is lost
   still_waits,       // for its retry
-  other_call,        // the provider did something that it does not do without faults
   ignored,           // a customer's second payment changed nothing, which can be right
-  unclear,           // a store differs from the fault-free runs, which may be bookkeeping
   may_have_expired,  // a row is missing on the next day
   slow_start,        // a new process was not ready in time
   drift,             // a value is wrong in a later run without faults too
@@ -231,7 +229,6 @@ struct TrialRow {
   std::vector<std::string> evidence{};  // the differing facts and the requests behind them, one on each line
   std::vector<std::string> requests{};  // the last ones of the damaged payment that `evidence` lacks
   std::map<Clue, std::string> clues{};  // each with the table, key or request that shows it
-  std::vector<std::string> unclear{};   // the tables and columns whose differences may be bookkeeping
   std::vector<CodePlace> places{};  // the requests behind the wrong effect, then those that the faults hit
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
   std::optional<Outcome> simulated{};
@@ -240,11 +237,10 @@ struct TrialRow {
   bool differs_only_in_dates = false;    // the shifted clock explains each value with Harm::wrong_state
   std::chrono::milliseconds horizon{0};  // not 0 if work was still missing after so long
   std::set<DamagedPlace> damage{};       // all of it, worst first
-  std::set<DamagedPlace> open_places{};  // what Ackboard cannot judge, also in a run that fails
+  std::set<DamagedPlace> open_places{};  // what makes it inconclusive
   std::string dependency{};              // that the last fault hit; see dependency_at()
   std::vector<std::string> families{};   // see families_of()
   bool is_known = false;                 // it does not pass, and the baseline has all that is wrong with it
-  bool has_known_damage = false;         // it would be a known failure, but has a new open place
   // In a run with new damage too, the damage that the baseline accepts. No other member describes it.
   std::set<DamagedPlace> accepted_damage{};
   std::map<DamagedPlace, Extent> extents{};
@@ -328,6 +324,8 @@ struct Question {
   std::vector<Case> cases{};                             // the first run that needs each entry
   std::map<std::string, std::set<Allowance>> entries{};  // for `accept`
   bool is_suggested = true;                              // its names suggest that it is harmless
+  std::vector<std::string> lines{};                      // one for each entry and kind
+  std::set<std::string> doubts{};  // its entries in TrialAnswer::doubts; a question about a failure has none
 };
 
 // A single fault that was not run, because a row stands for it.
@@ -343,13 +341,13 @@ struct TrialAnswer : Ending {
   std::map<std::string, std::string> wrong_effects;  // of the contract, each with what happened instead
   std::vector<CodePlace> wrong_effect_places;        // the requests behind them
   std::string wrong_effect_cause;                    // empty if none is known
-  std::vector<Question> questions;                   // without a contract, the guesses behind a pass
-  std::vector<std::string> assumptions;              // the other guesses, each a clause that follows "if"
+  std::vector<Question> questions;
+  bool reruns_at_once = false;  // a scheduled job did not have to wait for its next period
   std::string recovery;         // sentences on how long work took to come back, where time was skipped
   bool has_lost_clock = false;  // the trial meant to skip time, and could not
   std::string clock_fix;        // the option that lets it skip, if there is one
   std::chrono::milliseconds longest_lease{0};  // of those that the stores showed after a wait in real time
-  std::string review_command;                  // the front end knows it
+  std::string review_command, accept_command;  // the front end knows them
   const SourceKind* source = nullptr;
   std::vector<TrialRow> rows;   // in the order in which people think of them
   std::size_t faults = 0;       // that there are; more than rows if it ended early

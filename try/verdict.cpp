@@ -116,7 +116,12 @@ std::string share_with(const TrialAnswer& answer, Doubt doubt) {
   return listed(shares);
 }
 
-// Why a trial without a failure is not a pass. Empty if it is one.
+bool is_asked(const TrialAnswer& answer, const std::string& doubt) {
+  return std::ranges::any_of(answer.questions,
+                             [&](const Question& each) { return each.doubts.contains(doubt); });
+}
+
+// Why a trial without a failure is not a pass, apart from its questions.
 std::string doubt_summary(const TrialAnswer& answer) {
   if (const TrialRow* const row = decisive_run(answer)) {
     if (row->never_started) return kNoRestart;
@@ -131,12 +136,8 @@ std::string doubt_summary(const TrialAnswer& answer) {
         return "after " + share + ", a payment may still be waiting for a lease or a retry";
       case Doubt::still_waits:
         return "after " + share + ", a payment is still waiting for its retry";
-      case Doubt::other_call:
-        return "after " + share + ", your consumer sent the provider a request that Ackboard cannot judge";
       case Doubt::ignored:
         return "your consumer ignored the second payment of a customer";
-      case Doubt::unclear:
-        return "after " + share + ", a store differs in a way that may be harmless";
       case Doubt::may_have_expired:
         return "on the next day, a payment lacks a change that may have expired";
       case Doubt::drift:
@@ -147,51 +148,13 @@ std::string doubt_summary(const TrialAnswer& answer) {
         return share + " could not be injected";
     }
   }
-  if (!answer.doubts.empty()) return answer.doubts.begin()->first;
+  for (const auto& doubt : answer.doubts) {
+    if (!is_asked(answer, doubt.first)) return doubt.first;
+  }
   if (answer.shares_transactions) return "no fault caused a failure, but two handlers shared one transaction";
   if (!answer.unseen_effects.empty() && why_incomplete(answer).empty())
     return "no fault caused a failure, but " + why_unseen(answer);
   return why_incomplete(answer);
-}
-
-// ", if audit_log is bookkeeping; faults changed it".
-std::string guesses_text(const TrialAnswer& answer) {
-  std::map<Allowance, std::set<std::string>> names;
-  for (const Question& question : answer.questions) {
-    for (const auto& [entry, kinds] : question.entries) {
-      const PlacePattern pattern = pattern_of(entry);
-      const bool is_column = pattern.selects_value() && kinds == std::set{Allowance::different};
-      const Allowance kind = *kinds.begin() <= Allowance::different ? Allowance::extra : *kinds.begin();
-      if (kinds.contains(Allowance::each_type)) names[Allowance::each_type].insert(pattern.name);
-      names[kind].insert(kind == Allowance::declined ? question.place
-                         : is_column                 ? pattern.name + "." + pattern.column()
-                                                     : pattern.name);
-    }
-    if (!names[Allowance::extra].contains(question.place)) continue;
-    for (auto& group : names)
-      std::erase_if(group.second, [&](const std::string& name) {
-        return name.starts_with(question.place + ".") ||
-               (name == question.place && group.first != Allowance::extra);
-      });
-  }
-  std::string text;
-  const auto add = [&](Allowance kind, const char* start, const char* end_for_one, const char* end_for_more) {
-    const std::set<std::string>& group = names[kind];
-    if (!group.empty())
-      text.append(text.empty() ? ", if " : ", and if ")
-          .append(start)
-          .append(listed({group.begin(), group.end()}))
-          .append(group.size() == 1 ? end_for_one : end_for_more);
-  };
-  for (const std::string& each : answer.assumptions)
-    text.append(text.empty() ? ", if " : ", and if ") += each;
-  add(Allowance::unread, "", ", which Ackboard could not check, is right",
-      ", which Ackboard could not check, are right");
-  add(Allowance::each_type, "the other events of a purchase rightly add to ", "", "");
-  add(Allowance::once, "a customer's second payment may skip ", "", "");
-  add(Allowance::declined, "a declined payment may leave its changes in ", "", "");
-  add(Allowance::extra, "", " is bookkeeping; faults changed it", " are bookkeeping; faults changed them");
-  return text;
 }
 
 bool is_weakened(const TrialAnswer& answer) {
@@ -252,9 +215,8 @@ const TrialRow* first_failure(const TrialAnswer& answer) {
 
 const TrialRow* decisive_run(const TrialAnswer& answer) {
   if (const TrialRow* const row = first_failure(answer)) return row;
-  for (const Doubt doubt :
-       {Doubt::slow_start, Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::drift,
-        Doubt::ignored, Doubt::unclear, Doubt::may_have_expired, Doubt::not_hit}) {
+  for (const Doubt doubt : {Doubt::slow_start, Doubt::put_off, Doubt::still_waits, Doubt::drift,
+                            Doubt::ignored, Doubt::may_have_expired, Doubt::not_hit}) {
     for (const TrialRow* const row : runs_of(answer)) {
       if (is_new_doubt(*row) && row->doubt == doubt) return row;
     }
@@ -264,6 +226,11 @@ const TrialRow* decisive_run(const TrialAnswer& answer) {
 
 bool is_failure(const TrialAnswer& answer) {
   return !answer.wrong_effects.empty() || is_weakened(answer) || first_failure(answer) != nullptr;
+}
+
+bool has_only_questions(const TrialAnswer& answer) {
+  return !answer.doubts.empty() && answer.end == TrialEnd::tried && !is_failure(answer) &&
+         doubt_summary(answer).empty();
 }
 
 std::string verdict_line(const TrialAnswer& answer) {
@@ -281,6 +248,14 @@ std::string verdict_line(const TrialAnswer& answer) {
     return "FAIL: the trial demands less than its baseline: " + listed(answer.comparison->weakenings) + ".";
   if (const std::string doubt = doubt_summary(answer); !doubt.empty())
     return "INCONCLUSIVE: " + doubt + "." + known_sentence(answer) + gone_sentence(answer);
+  std::string tried = counted(answer.rows.size(), "single fault") +
+                      (answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair"));
+  if (answer.is_one_fault) tried = answer.pairs.empty() ? "this fault" : "this pair of faults";
+  if (answer.is_quick) tried.insert(0, "in a quick trial, ");
+  if (!answer.doubts.empty())
+    return "INCONCLUSIVE: " + tried + " left " + counted(answer.questions.size(), "question") +
+           " that only you can answer. Nothing else went wrong." + known_sentence(answer) +
+           gone_sentence(answer);
   std::vector<std::string> counted_effects;
   const bool may_all_repeat =
       !answer.repeatable_operations.empty() && std::ranges::all_of(answer.sights, [&](const Sight& each) {
@@ -298,16 +273,13 @@ std::string verdict_line(const TrialAnswer& answer) {
   if (may_all_repeat) harms += (harms.empty() ? "no lost " : ", and no lost ") + operation_noun(answer);
   if (!may_all_repeat && !answer.repeatable_operations.empty())
     harms += ", apart from the repeats that you allow";
-  std::string tried = counted(answer.rows.size(), "single fault") +
-                      (answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair"));
-  if (answer.is_one_fault) tried = answer.pairs.empty() ? "this fault" : "this pair of faults";
-  if (answer.is_quick) tried.insert(0, "in a quick trial, ");
   if (harms.empty()) harms = "no duplicate or loss";
   if (const std::string known = known_count(answer); !known.empty()) harms = "no new failure, but " + known;
   if (const std::set<std::string>& lost = answer.accepted_losses; !lost.empty())
     harms += ", apart from the losses that the contract accepts (" + listed({lost.begin(), lost.end()}) + ")";
-  return "PASS: " + tried + " caused " + harms + guesses_text(answer) + "." + gone_sentence(answer) +
-         (answer.recovery.empty() ? "" : " " + answer.recovery);
+  return "PASS: " + tried + " caused " + harms +
+         (answer.reruns_at_once ? ", if a failed run is repeated at once" : "") + "." +
+         gone_sentence(answer) + (answer.recovery.empty() ? "" : " " + answer.recovery);
 }
 
 std::string known_failures_text(const std::set<KnownFailure>& failures, std::size_t most) {

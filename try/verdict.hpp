@@ -17,6 +17,8 @@ const TrialRow* first_failure(const TrialAnswer& answer);
 
 // Whether a run failed, an effect of the contract is wrong, or the trial demands less than its baseline.
 bool is_failure(const TrialAnswer& answer);
+// Whether the trial passes once the user accepts its questions.
+bool has_only_questions(const TrialAnswer& answer);
 
 // The run behind a verdict other than PASS: the first failure, or else an inconclusive run. May be nullptr.
 const TrialRow* decisive_run(const TrialAnswer& answer);

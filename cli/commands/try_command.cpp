@@ -45,7 +45,7 @@ void set_try_help(CLI::App& app) {
        {"Say what the trial may touch",
         "--allow-host --stateless --disposable --view --keep-files --unprotected"},
        {"Say what is right",
-        "--contract --compare --effects --effect --state --may-refuse --strict --exercise"},
+        "--contract --accept --compare --effects --effect --state --may-refuse --strict --exercise"},
        {"Choose faults",
         "--fail-fast --keep-going --skip --faults --exhaustive --jobs --wait --watch --horizon --outage "
         "--real-time --fresh"},
@@ -193,15 +193,29 @@ CommandAction declare_try(CLI::App& app) {
       ->excludes("--all")
       ->excludes("--shard")
       ->excludes("--save");
+  app.add_option_function<std::string>(
+         "--accept",
+         [arguments](const std::string& file) {
+           arguments->review_file = file;
+           arguments->accepts = true;
+         },
+         "Accept the questions of the last trial with these options, and save the contract in FILE")
+      ->type_name("FILE")
+      ->check(not_empty("--accept needs the name of a file"))
+      ->excludes("--all")
+      ->excludes("--shard")
+      ->excludes("--save")
+      ->excludes("--review");
   app.add_flag("--probe", options->probes,
                "Send one message without faults, and show each request and its result")
       ->excludes("--all")
       ->excludes("--shard")
       ->excludes("--review")
+      ->excludes("--accept")
       ->excludes("--write-board")
       ->excludes(fault);
   add_baseline_options(app, arguments->baseline, arguments->fails_on_regression);
-  for (const char* const other : {"--all", "--review", "--probe"})
+  for (const char* const other : {"--all", "--review", "--accept", "--probe"})
     app.get_option("--baseline")->excludes(other);
   app.get_option("--contract")->check(not_empty("the contract is empty; {} accepts no difference"));
   app.add_flag("--verbose", arguments->is_verbose, "Print every failure, the table of faults and all limits");

@@ -2,6 +2,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/values.hpp"
+#include "try/verdict.hpp"
 
 namespace ackboard {
 namespace {
@@ -69,7 +70,7 @@ std::string question_text(const trial::Question& question, const Style& style) {
 
 std::vector<std::string> entry_lines(const trial::TrialAnswer& answer) {
   std::vector<std::string> lines;
-  if (answer.has_contract && !answer.is_exercise)
+  if (!answer.is_exercise && (answer.has_contract || !trial::is_failure(answer)))
     std::ranges::transform(answer.questions, std::back_inserter(lines), entries_line);
   return lines;
 }

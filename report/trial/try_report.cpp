@@ -141,8 +141,6 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
 
 std::string limits_of(const trial::TrialAnswer& answer) {
   std::string text;
-  if (!answer.has_contract && !answer.questions.empty())
-    text += printable(trial::verdict_line(answer)) + "\n";
   for (const std::string& line : baseline_lines(answer)) text += printable(line) + "\n";
   for (const std::string& each : effect_phrases(answer))
     text += kEffectsTitle + (" " + printable(each)) + ".\n";

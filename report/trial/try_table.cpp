@@ -25,11 +25,10 @@ constexpr std::array kOutcomeTerms{Term{"holds", "processed exactly once"},
 constexpr std::array kDoubtTerms{kOutcomeTerms.back(),
                                  Term{"refused", "your consumer still rejects or delays the payment"},
                                  Term{"waits", "the retry is still pending"},
-                                 Term{"other call", "an unexpected provider request"},
                                  Term{"ignored", "the second payment changed nothing"},
-                                 Term{"unclear", "a difference that may be harmless"},
                                  Term{"missing", "a change that may have expired"},
-                                 Term{"not ready", "a start took too long"}};
+                                 Term{"not ready", "a start took too long"},
+                                 Term{"drifts", "the value is wrong without a fault too"}};
 constexpr Term kAnswerTerm{"answer", "your HTTP response"}, kJobTerm{"job", "one payment"},
     kSimulatedTerm{"simulated", "the same fault in a model of your consumer"};
 

@@ -216,15 +216,30 @@ class TrialText {
            "json=FILE.";
   }
 
+  [[nodiscard]] std::string questions() const {
+    std::vector<std::string> lines;
+    for (const trial::Question& each : answer_.questions) {
+      if (each.doubts.empty() || trial::is_failure(answer_)) continue;
+      for (const std::string& line : each.lines) lines.push_back(line + ".");
+    }
+    return trial::has_only_questions(answer_) ? paragraphs("  - ", lines) : list("Questions", lines);
+  }
+
   // These lines are not wrapped, so that they can be copied.
   [[nodiscard]] std::string review() const {
+    const std::vector<std::string> entries = entry_lines(answer_);
+    const bool can_accept = !answer_.accept_command.empty();
     std::string text;
-    for (const std::string& line : entry_lines(answer_)) {
-      if (is_verbose_ || problems_.empty())
+    for (const std::string& line : entries) {
+      if (is_verbose_ || (problems_.empty() && !can_accept))
         text += (text.empty() ? kEntriesTitle + std::string(":\n  ") : "  ") + printable(line) + "\n";
     }
+    if (can_accept)
+      return text + "If all of that is harmless, accept it, which needs no new trial:\n  " +
+             printable(answer_.accept_command) +
+             "\nTo see each case and answer one by one, replace --accept with --review.\n";
     if (!answer_.review_command.empty() && !answer_.is_exercise &&
-        !(answer_.questions.empty() && answer_.wrong_effects.empty()))
+        !(entries.empty() && answer_.wrong_effects.empty()))
       text += (problems_.empty() ? "Review it: " : "If a difference is harmless, review it: ") +
               printable(answer_.review_command) + "\n";
     return text;
@@ -238,9 +253,7 @@ class TrialText {
   }
 
   [[nodiscard]] std::string result() const {
-    return answer_.has_contract
-               ? joined_blocks({verdict() + baseline() + wrong_effects(), causes(), review()})
-               : joined_blocks({verdict() + baseline() + review(), causes()});
+    return joined_blocks({verdict() + baseline() + wrong_effects() + questions(), causes(), review()});
   }
 
   [[nodiscard]] std::string trace() const {
@@ -265,10 +278,8 @@ class TrialText {
   [[nodiscard]] std::string full_coverage() const {
     std::string effects = list(kEffectsTitle, effect_phrases(answer_));
     if (!answer_.has_runs()) return effects;
-    const char* const ignored =
-        answer_.has_contract ? "Ignored" : "Ignored (correct either list with --compare)";
     return joined_blocks({trial_details(answer_, style_), paragraphs("Note: ", answer_.notes),
-                          effects + list("Compared", answer_.compared) + list(ignored, answer_.ignored),
+                          effects + list("Compared", answer_.compared) + list("Ignored", answer_.ignored),
                           list("Not tested", untested(answer_)),
                           list(answer_.time && answer_.time->is_sum ? "Time, summed over the copies" : "Time",
                                time_phrases(answer_))});

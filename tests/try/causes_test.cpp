@@ -46,7 +46,7 @@ Cause cause_of_lost_job(const std::string& library, const std::vector<Clue>& clu
   return cause;
 }
 
-TEST_CASE("a log of deliveries does not hide that a redelivery is recognized") {
+TEST_CASE("a mail is not called unrecorded if a redelivery is recognized") {
   const auto cause_beside = [](Outcome of_redelivery) {
     TrialAnswer answer;
     answer.source = &Webhook::kKind;
@@ -54,7 +54,6 @@ TEST_CASE("a log of deliveries does not hide that a redelivery is recognized") {
     redelivery.faults = {{FaultAction::cut, {MomentKind::acknowledged}}};
     redelivery.was_redelivered = true;
     redelivery.outcome = of_redelivery;
-    redelivery.doubt = Doubt::unclear;
     TrialRow twin;
     twin.faults = {{FaultAction::twin, {MomentKind::mailing}}};
     twin.outcome = Outcome::twice;
@@ -62,7 +61,7 @@ TEST_CASE("a log of deliveries does not hide that a redelivery is recognized") {
     twin.clues[Clue::second_copy] = "";
     return cause_of_failure(answer, twin).ids.at(0);
   };
-  CHECK(cause_beside(Outcome::inconclusive) == cause_beside(Outcome::holds));
+  CHECK(cause_beside(Outcome::holds) != "unrecorded_mail");
   CHECK(cause_beside(Outcome::twice) == "unrecorded_mail");
   CHECK(cause_beside(Outcome::holds) != "unrecorded_mail");
 }

@@ -55,6 +55,7 @@ class Relays(unittest.TestCase):
 
     def trial(self, status, fault, **variables):
         command = [ACKBOARD, "try", "--webhook", "/webhook", "--database", "temporary", "--migrate", "outbox.sql",
+                   "--contract", '{"accept": {"outbox.attempts": ["extra"]}}',
                    "--jobs", "1", "--fault", fault, "--", sys.executable, "-B", "outbox.py"]
         result = subprocess.run(command, cwd=WORKER.parents[1] / "known", text=True, timeout=900,
                                 env={**os.environ, "POLL_SECONDS": "120", "LEASE_SECONDS": "300", **variables},

@@ -165,7 +165,7 @@ class Servers(Workspace):
         ask("postgres", f"create database {own}")
         self.addCleanup(ask, "postgres", f"drop database {own} with (force)")
         ask(own, "create table orders as select 1")
-        (self.folder / "reset.py").write_text(f"""import os, psycopg2
+        (self.folder / "reset.py").write_text("""import os, psycopg2
 with psycopg2.connect(os.environ['ADDRESS']) as link: link.cursor().execute('truncate orders')""")
         for address in (f"{server}/{own}", f"dbname={own} sslmode=require", f"dbname={own} sslmode=disable"):
             output = self.probe(2, "", "--database", database, "--migrate", "python3 reset.py", ADDRESS=address)

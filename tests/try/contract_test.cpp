@@ -201,7 +201,8 @@ TEST_CASE("a write that cannot be compared is inconclusive until it is accepted"
     const Shop::Design design = orders(change, "1");
     Shop shop = shop_with(design), accepting = shop_with(design, R"("orders.x": ["unread"])");
     CHECK(shop.after_repeat() == passes());
-    CHECK(verdict_line(shop.answer()).starts_with("INCONCLUSIVE: Ackboard could not check orders.x"));
+    CHECK(shop.status() == ExitStatus::inconclusive);
+    CHECK(shop.answer().questions.at(0).lines.at(0).starts_with("Ackboard could not check orders.x"));
     accepting.after_repeat();
     CHECK(verdict_line(accepting.answer()).starts_with("PASS"));
   }
@@ -244,7 +245,7 @@ TEST_CASE("a number that the contract lists as a change must grow with each paym
       shop_with(design, "", R"("wallets.n": {"is": 999})").after_related({design.handler, design.handler}) ==
       passes());
   CHECK(shop_with(design, "", R"("wallets.n": 999)").after_related({design.handler, design.handler}) ==
-        too_little("wallets.n"));
+        end_state_test::Result{Outcome::lost, {{Allowance::once, "wallets.n"}}});
 }
 
 TEST_CASE("a late event may be applied or ignored, but must not undo the newer one", "[contract]") {
@@ -263,12 +264,38 @@ TEST_CASE("a wildcard spares the places of the effects, and an unmatched entry i
         R"(The contract accepts "outbx", but no difference matched that entry. Did you mean "outbox"?)");
 }
 
-TEST_CASE("without a contract, a pass states its guesses", "[contract]") {
+TEST_CASE("without a contract, a difference that looks harmless is a question", "[contract]") {
   Shop shop({"create table audit_log(payment)", "insert into audit_log values ('{id}')"});
   shop.after("insert into audit_log values ('{id}')");
-  CHECK(verdict_line(shop.answer()).ends_with("no duplicate or missing charge."));
+  CHECK(shop.status() == ExitStatus::all_met);
   shop.after_repeat();
-  CHECK(verdict_line(shop.answer()).ends_with("charge, if audit_log is bookkeeping; faults changed it."));
+  CHECK(shop.status() == ExitStatus::inconclusive);
+  CHECK(
+      verdict_line(shop.answer()).ends_with("1 question that only you can answer. Nothing else went wrong."));
+}
+
+TEST_CASE("each entry of a question has a line, and keeps no secret", "[contract]") {
+  const std::string add = "insert into orders values ('{id}', 1, 'home')";
+  Shop shop({"create table orders(id, attempts, note)", add});
+  shop.after("insert into orders values ('{id}', 2, 'nowhere')");
+  CHECK(shop.answer().questions.at(0).lines.size() == 2);
+
+  shop.after(add);
+  shop.options.environment = {{"HOOK_TOKEN", "madeUpToken0123456789"}};
+  shop.history.runs.back().jobs.front().charges["/hooks/madeUpToken0123456789/alert"].emplace_back();
+  const Question question = shop.answer().questions.at(0);
+  CHECK(question.entries.begin()->first == "/hooks/***/alert");
+  CHECK(names_place(shop.history, question.entries.begin()->first, question.place));
+}
+
+TEST_CASE("a fault that did not happen as planned is a question", "[contract]") {
+  for (const bool is_accepted : {false, true}) {
+    Shop shop =
+        shop_with(outbox(), is_accepted ? R"("untested:some races of one customer": ["assumed"])" : "");
+    shop.after(outbox().handler);
+    shop.history.runs.back().go_astray("some races of one customer (the lease ended)");
+    CHECK(shop.answer().doubts.empty() == is_accepted);
+  }
 }
 
 TEST_CASE("an error in a contract has its place and the nearest name", "[contract]") {

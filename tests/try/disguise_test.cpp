@@ -31,8 +31,11 @@ class Disguise {
         row.place = renamed(row.place);
       }
       for (Job& job : run.jobs) {
-        for (const std::string& key : std::exchange(job.missed, {}))
-          job.missed.insert(key.find("\n(") == key.npos ? renamed(key) : key);
+        for (MissedEffect each : std::exchange(job.missed, {})) {
+          if (!each.place.store.starts_with('('))
+            each = {renamed(each.place), renamed(each.column), renamed(each.selector), each.kind};
+          job.missed.insert(each);
+        }
       }
     }
     for (auto [place, info] : std::exchange(history.stores.places, {})) {

@@ -114,7 +114,7 @@ class Probe(Trials):
                    "--jobs", "1", "--fault", "kill after the SQLite commit of job 1")
         output = self.trial(3, "keeps_last_payment", "--database", "temporary", *CRASH,
                             "--migrate", "create table subscriptions (customer int primary key, payment text)")
-        self.assertIn("does not change in the same way for each payment", output)
+        self.assertIn("could not check subscriptions", output)
 
     def test_a_stored_copy_of_the_event_is_one_effect(self):
         output = self.trial(0, "stores_object", "--database", "temporary", *CRASH,

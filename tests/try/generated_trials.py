@@ -130,7 +130,7 @@ class Judge:
         if handler["source"] == "kafka":
             trials.require_module("confluent_kafka")
         if self.arguments.no_contract:
-            result = self.series.trial(site, [*self.quick, *self.deploy(handler, site)])
+            result = self.series.trial(site, [*self.quick, *self.deploy(handler, site)], accepts=not violation)
         else:
             result = self.try_with_contract(number, handler, bool(violation), site)
         is_right = result["verdict"] == ("fail" if violation else "pass") and not result.get("has_wrong_review")

@@ -52,6 +52,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key, dur
                                                 unlocked_reads, continues_transaction)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AcceptedMail, form, moments_before, fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StorePlace, store, name)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(MissedEffect, place, column, selector, kind)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Assumption, clause, advice)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInfo, key, unique, is_key_value, is_stream, is_drained,
                                                 lifetime_s)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RowChange, place, before, after, owner)
@@ -66,11 +68,10 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Request, kind, text, key, terms,
                                                 is_in_transaction, took_effect, error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Job, run, number, attempts, id, is_settled, is_retry, is_wanted_later, seen, seen_of_copy, sights,
-    charges, messages, lines, counts, states, mails, uncommitted_messages, missed, delay, message_terms,
-    put_aside, role, is_withheld, account, seeks, is_answered, accepted_mails, charge_fields, message_fields,
-    requests, is_out, due_later, notifications, parked_in, in_queue, newest_form, is_sent_early, settled_at,
-    last_seen_at, first_rejected_at, is_in_same_second, refused_with, retried, enqueued_in, deleted_with,
-    batch_messages)
+    charges, messages, lines, counts, states, mails, uncommitted_messages, missed, delay, put_aside, role,
+    is_withheld, account, seeks, is_answered, accepted_mails, charge_fields, message_fields, requests, is_out,
+    due_later, notifications, parked_in, in_queue, newest_form, is_sent_early, settled_at, last_seen_at,
+    first_rejected_at, is_in_same_second, refused_with, retried, enqueued_in, deleted_with, batch_messages)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Outage, errors, end, length, last_error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)
@@ -79,7 +80,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     reused_key, awaits_retry, had_ack_timeout, has_lost_replica, gave_up_early, totals, absorbed_error,
     account, gap, is_next_day, awaits_rows, waves, target, target_role, has_fresh_payment, reference,
     is_blocked, lost_clock, lease_in_queue, wave_ends, waited, stores, end, is_reused, is_unconfirmed,
-    is_busy, has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control,
+    went_astray, is_busy, has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control,
     skipped_after_end, awaited_restart, outage, skipped, story, last_delivered, response, omitted_fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
@@ -98,9 +99,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     deadline_columns, gaps, notes, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work,
     has_own_relay, sqlite_files, uncompared, doubts, unchanged_states, declinable_operations, assumptions,
     splits_transactions, names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server,
-    mail_like_operations, certain_losses, unnamed_channels, conditions, client_library, privileged_program,
-    has_abandoned_login, longest_start, unplaced_requests, commit_delay, optional_messages,
-    rejects_usual_alone, has_recurring_work, column_ages)
+    mail_like_operations, certain_losses, unnamed_channels, immediate_rerun, client_library,
+    privileged_program, has_abandoned_login, longest_start, unplaced_requests, commit_delay,
+    optional_messages, rejects_usual_alone, has_recurring_work, column_ages)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 

@@ -312,7 +312,7 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes", 
     CHECK(trial.only_row().outcome == Outcome::inconclusive);
   }
   SECTION("unless a charge came only after the wait for it was given up") {
-    trial.only_run().jobs.at(0).missed = {trial.history.baseline.operations.at(0)};
+    trial.only_run().jobs.at(0).missed = {{{kRequestStore, trial.history.baseline.operations.at(0)}}};
     CHECK(trial.only_row().found == "payment 1 never charged");
   }
   SECTION("unless the fault-free run charges twice") {
@@ -360,8 +360,8 @@ TEST_CASE("history: each kind of effect has its finding") {
   const auto row_of = [](const char* name) { return SavedTrial(name).only_row(); };
   CHECK(row_of("webhook-refund").found == "payment 1 taken back at /v1/refunds");
   CHECK(row_of("webhook-refund").outcome == Outcome::lost);
-  CHECK(row_of("webhook-other-call").found == "payment 1 also sent to /v2/payments");
-  CHECK(row_of("webhook-other-call").outcome == Outcome::inconclusive);
+  CHECK(has_only_questions(SavedTrial("webhook-other-call").answer()));
+  CHECK(SavedTrial("webhook-other-call").answer().questions.at(0).place == "/v2/payments");
   CHECK(row_of("queue-publishes-once").found == "payment 1 never published to shipments");
   CHECK(row_of("queue-publishes-once").lacks_only_messages);
   CHECK(row_of("queue-auto-ack").found == "payments 1 to 3 never charged");

@@ -88,9 +88,9 @@ class Keys(Trials):
             self.sends(status, post(SHOPIFY, {"query": "mutation R($k: String!) { %s }" % fields,
                                               "variables": {"k": "ORDER", "idempotencyKey": "ORDER"}}))
 
-    def test_a_key_at_an_unknown_host_is_a_guess(self):
+    def test_a_key_at_an_unknown_host_is_a_question(self):
         request = post("api.example.test/notes", {"text": "ORDER"}, KEY)
-        self.sends(PASS, request, says=[", if api.example.test deduplicates requests by the header Idempotency-Key."])
+        self.sends(INCONCLUSIVE, request, says=["api.example.test deduplicates requests by the header Idempotency-Key"])
         self.sends(INCONCLUSIVE, request, options=CONTRACT, says=['"idempotency_keys": true'])
         self.sends(PASS, request, options=CONTRACT, file={"idempotency_keys": True})
 

@@ -23,7 +23,7 @@ Task<bool> send_mail(ScriptedTrial& trial, Job& job, const char* subject) {
   AcceptedMail& mail = job.accepted_mails.emplace_back();
   mail.form = static_cast<unsigned char>(subject[0]);
   mail.moments_before = trial.recorder.run_of(job).moments.size();
-  mail.fields["subject"] = subject + (" " + std::to_string(job.run));
+  mail.fields["subject"] = subject + (" " + id_text(job.id));
   co_return co_await trial.reach(MomentKind::mailed, job);
 }
 
@@ -138,16 +138,6 @@ TEST_CASE("baseline: a failing trial says what its report would accept, and if i
   CHECK_FALSE(says("--fail-on regression"));
 }
 
-TEST_CASE("baseline: an unclear table is one inconclusive result") {
-  TrialRow row;
-  row.outcome = Outcome::inconclusive;
-  row.doubt = Doubt::unclear;
-  const std::set<DamagedPlace> table{{Stake::effect, "deliveries", kind_of_doubt(Doubt::unclear)}};
-  row.open_places = table;
-  complete_damage({}, Webhook::kKind, row);
-  CHECK(row.open_places == table);
-}
-
 TEST_CASE("baseline: another family, or another damage in the same run, is a regression") {
   const TrialAnswer limited = against_baseline(at_most_once<Bug::drops_rate_limit>),
                     doubled = against_baseline(at_most_once<Bug::second_mail>);
@@ -195,12 +185,11 @@ TEST_CASE("baseline: an entry excuses only its own place, kind and certainty") {
   known.failures = {{false, "mail[subject=Your $SHOP order]", "missing", "crash"},
                     {false, "lock:*", "wrong", "crash"},
                     {true, "ledger", "missing", "crash"}};
-  const auto marked = [&](const DamagedPlace& damage, const std::set<DamagedPlace>& open = {}) {
+  const auto marked = [&](const DamagedPlace& damage) {
     TrialRow row;
     row.outcome = Outcome::lost;
     row.families = {"fail of database, then crash", "fail of database", "crash"};
     row.damage = {damage};
-    row.open_places = open;
     mark_if_known(options, row);
     return row;
   };
@@ -210,7 +199,6 @@ TEST_CASE("baseline: an entry excuses only its own place, kind and certainty") {
   CHECK(is_new_failure(marked({Stake::mail, mail.place, "duplicate"})));
   CHECK(is_new_failure(marked({Stake::effect, "lock:*:owner", "wrong"})));
   CHECK(is_new_failure(marked({Stake::effect, "ledger", "missing"})));
-  CHECK(is_new_doubt(marked(mail, {{Stake::effect, "/v1/transfers", "unexpected request"}})));
 }
 
 TrialAnswer against_double_charge(ScriptedTrial::Script script) {
@@ -254,7 +242,7 @@ TEST_CASE("baseline: more rows, payments or repeats at a known place are a regre
       job.id = id;
       job.number = static_cast<std::uint32_t>(id);
       run.stores.rows.insert(run.stores.rows.end(), rows, RowChange{ledger, {}, {}, id});
-      differences.push_back({Difference::Kind::repeated, true, ledger, "", "", times, {id}});
+      differences.push_back({Difference::Kind::repeated, ledger, "", "", times, {id}});
     }
     TrialRow row;
     row.outcome = Outcome::twice;

@@ -11,12 +11,13 @@ import sys
 from pathlib import Path
 
 import trials
-from known import arrival_cases, cases, cause_cases, follow_on_cases, queue_cases
+from known import arrival_cases, cases, cause_cases, design_cases, follow_on_cases, queue_cases
 from known.cases import REDIS
 from lived_in import LivedIn
 from servers import NotInstalled, program
 
-CASES = cases.CASES | arrival_cases.CASES | cause_cases.CASES | follow_on_cases.CASES | queue_cases.CASES
+CASES = (cases.CASES | arrival_cases.CASES | cause_cases.CASES | design_cases.CASES | follow_on_cases.CASES
+         | queue_cases.CASES)
 CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
                     "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis", "store": "redis",
@@ -77,7 +78,7 @@ def run_case(series, name, site):
             # Another fault may fail first, so only the verdict is checked.
             case, words = case._replace(says=(), never_says=()), ["--quick", "--fail-fast", *words]
         for _ in range(case.trials):
-            result = series.trial(site, ["--verbose", *words], place=place)
+            result = series.trial(site, ["--verbose", *words], place=place, accepts="pass" in case.verdicts)
             mistakes += mistakes_in(case, result["verdict"], (site.folder / "output.txt").read_text())
         mistakes += place.damage() if place else []
     return {**result, "is_right": not mistakes, "note": " ".join(mistakes)}

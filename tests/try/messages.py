@@ -146,7 +146,7 @@ class Triggers(Messages):
         self.assertNotIn("hidden", report.read_text())
 
     def test_the_runtimes_accept_what_those_of_aws_do(self):
-        self.invoke(PASS, FAIL, "returns_bytes")
+        self.invoke(PASS, FAIL, "returns_bytes", "--function", "ReportBatchItemFailures=true")
         self.check(PASS, KILL, "--lambda", "lambda_handlers.api.handler")
 
 

@@ -123,14 +123,15 @@ class Files(Trials):
     def test_responses_come_from_the_file_and_options_are_saved(self):
         (self.folder / "api.json").write_text(self.RESPONSES)
         quiet = "--mock", '*.example.test={"effect": "none"}'
-        self.trial(PASS, KILL, "--mock", f"{HOST}=api.json", "--mock", "b.test", *quiet, "--isolate",
+        knows_keys = "--contract", '{"accept": {"deduplicates:%s": ["assumed"]}}' % HOST
+        self.trial(PASS, KILL, "--mock", f"{HOST}=api.json", "--mock", "b.test", *quiet, *knows_keys, "--isolate",
                    "--save", "t.json", *caller("reads_plan"))
         saved = json.loads((self.folder / "t.json").read_text())["try"]
         self.assertEqual(saved["mock"], {HOST: "api.json", "b.test": True, "*.example.test": {"effect": "none"}})
         self.assertIs(saved["isolate"], True)
         self.ackboard(PASS, "try", "t.json", "--fault", KILL + " of job 1", "--report", "json=report.json")
         report = json.loads((self.folder / "report.json").read_text())
-        self.assertEqual(report["compared"], [f"API calls: {HOST}/payouts (amount, to)"])
+        self.assertEqual(report["compared"], [f"in what it sends: {HOST}/payouts"])
 
     def test_numbers_are_sent_as_written_and_a_rejected_key_gets_advice(self):
         (self.folder / "api.json").write_text('{"GET /a": {"body": {"prices": [19.90, 1e2, "{path.1}"]}}}')

@@ -203,7 +203,8 @@ class Mongo(Trials):
         self.endpoint(INCONCLUSIVE, "other_test.credits", "writesElsewhere", "--quick", *CONTRACT)
 
     def test_a_write_outside_test_databases_is_refused(self):
-        self.endpoint(ERROR, "denied your consumer's use of the database shop,", "writesElsewhere", "--env", "OTHER=shop")
+        self.endpoint(ERROR, "denied your consumer's use of the database shop,", "writesElsewhere",
+                      "--env", "OTHER=shop")
 
     def test_a_migration_outside_test_databases_is_denied(self):
         self.store[-1] = ("node -e \"new (require('mongodb').MongoClient)(process.env.MONGODB_URI)"

@@ -79,7 +79,7 @@ TEST_CASE("the worst finding of a run wins", "[state]") {
     row.harms = {harm};
     row.found = "2026-12-31 instead of 2026-12-30";  // the sentence must not matter
     row.differs_only_in_dates = is_date;
-    judge_progress(history, run, source_of(shop.options), row);
+    report_finding(judge_progress(history, run, source_of(shop.options), finding_in(row)), row);
     const std::optional<TrialRow> reported = reported_row(shop.options, history, run, row);
     return reported ? std::optional(reported->outcome) : std::nullopt;
   };
@@ -94,12 +94,10 @@ TEST_CASE("the worst finding of a run wins", "[state]") {
     CHECK(result(Harm::missing_charge) == Outcome::inconclusive);
     CHECK(result(Harm::duplicate_charge) == Outcome::twice);
   }
-  SECTION("with a contract, a relay on the next day hides no failure") {
+  SECTION("a relay on the next day hides no failure") {
     run.is_next_day = true;
     CHECK(result(Harm::wrong_state) == Outcome::lost);
     history.traits.has_relay = true;
-    CHECK_FALSE(result(Harm::missing_charge));
-    history.has_contract = true;
     CHECK(result(Harm::missing_charge) == Outcome::inconclusive);
     CHECK(result(Harm::wrong_state) == Outcome::lost);
     CHECK_FALSE(result(Harm::wrong_state, true));

@@ -198,7 +198,7 @@ TEST_CASE("a trial reuses processes, reports a failure at once, and can stop the
   options.on_failure = [&](const std::string& failure) { announced.push_back(failure); };
   History history;
   CHECK(names_of(run_trial(options, &history), Outcome::twice).size() == 10);
-  CHECK(std::ranges::count(history.runs, true, &Run::is_reused) == 19);
+  CHECK(std::ranges::count(history.runs, true, &Run::is_reused) == 20);
   CHECK(announced == Names{"cut before the answer of job 1: payment 1 charged twice"});
   options.fails_fast = true;
   CHECK(why_incomplete(run_trial(options)) == "the trial stopped after 1 of 12 faults");

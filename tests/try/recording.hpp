@@ -67,8 +67,9 @@ class Recording {
   }
 
   // The contract of a user who accepts every question.
-  std::string reviewed() {
-    const TrialAnswer answer = judged("{}");
+  std::string reviewed() { return accepting(judged("{}")); }
+
+  static std::string accepting(const TrialAnswer& answer) {
     Json accepted = Json::object();
     for (const Question& question : answer.questions) accepted.update(entries_json(question));
     return json_line({{"accept", accepted}});

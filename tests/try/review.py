@@ -96,10 +96,28 @@ class Review(InFolder):
                    fault="missed run at the start of job 1")
         self.assertEqual(json.loads(self.file.read_text())["try"]["every"], "1d")
 
-    def test_a_guess_leads_to_a_review_whose_answers_last(self):
-        self.assertIn("if audit_log and print_runs are bookkeeping; faults changed them. Review it:",
-                      self.trial(0, *TRIAL, BUG="1"))
-        command = shlex.split(next(line for line in self.lines if line.startswith("Review it: ackboard try ")))[4:]
+    def printed_command(self):
+        return shlex.split(next(line for line in self.lines if line.startswith("  ackboard try --accept ")))[2:]
+
+    def test_the_printed_command_accepts_the_questions_without_a_trial(self):
+        self.assertIn("left 2 questions that only you can answer. Nothing else went wrong. - audit_log: ",
+                      self.trial(3, *TRIAL, BUG="1"))
+        accept = [ACKBOARD, "try", *self.printed_command()]
+        # The consumer cannot start without its PATH, so a trial would end with an error.
+        for status in 0, 2:  # the questions are gone afterwards
+            result = subprocess.run(accept, cwd=self.folder, capture_output=True, env={**os.environ, "PATH": ""})
+            self.assertEqual(result.returncode, status, result.stderr)
+        self.assertEqual(self.contract(), {"accept": {"audit_log": ["extra"], "print_runs": ["extra"]}})
+        self.trial(0, "trial.json", BUG="1")
+
+    def test_questions_about_other_code_cannot_be_accepted(self):
+        self.trial(3, *TRIAL, BUG="1")
+        (self.folder / "consumer.py").write_text(CONSUMER + "# changed\n")
+        self.assertIn("Run the trial first", self.trial(2, "--accept", "trial.json", *TRIAL))
+
+    def test_a_question_leads_to_a_review_whose_answers_last(self):
+        self.trial(3, *TRIAL, BUG="1")
+        command = ["--review", *self.printed_command()[1:]]
         self.assertEqual(command[command.index("--watch"):][:2], ["--watch", "0ms"])
         del command[command.index("--watch"):command.index("--watch") + 2]
         self.assertRegex(self.trial(1, *command, answers="y\nwhat\ny\nn\n", BUG="1"),
@@ -132,7 +150,7 @@ class Review(InFolder):
         self.assertEqual(self.file.read_text(), saved)
 
     def test_the_command_for_a_review_keeps_harmless_variables(self):
-        self.assertIn('--env BUG=1 --env DB_PW="$DB_PW"', self.trial(0, "--env", "BUG=1", "--env", "DB_PW=x", *TRIAL))
+        self.assertIn('--env BUG=1 --env DB_PW="$DB_PW"', self.trial(3, "--env", "BUG=1", "--env", "DB_PW=x", *TRIAL))
 
     def test_an_unknown_key_is_an_error(self):
         self.assertIn('did you mean "accept"?', self.trial(2, "--contract", '{"acept": {}}', *TRIAL))

@@ -164,9 +164,9 @@ class Values(InProject):
 
 
 class Reports(InProject):
-    def test_a_copy_of_each_object_is_a_stated_guess_unless_its_name_says_otherwise(self):
+    def test_a_copy_of_each_object_is_a_question_unless_its_name_says_otherwise(self):
         siblings = ("--fault", "second event type after the answer of job 1")
-        for table, status, text in (("stripe_objects", 0, "rightly add to stripe_objects"),
+        for table, status, text in (("stripe_objects", 3, "stripe_objects: "),
                                     ("credits", 1, "written to credits twice")):
             self.consumer(f"{table} (id primary key, object, amount)", always=[
                 f"insert or ignore into {table} select :id, :object, 999"

@@ -3,6 +3,8 @@
 
 #include <ostream>
 
+#include "try/core/judge/acceptance.hpp"
+#include "try/core/judge/end_state.hpp"
 #include "try/core/judge/findings.hpp"
 
 namespace ackboard::trial::end_state_test {
@@ -31,15 +33,11 @@ inline Result unclear(Allowance kind, const std::string& place) {
 
 // `row` is the judgment of the run. The places are those that decided it.
 inline Result result_of(const History& history, const Run& run, const TrialRow& row) {
-  constexpr std::array kKinds{Allowance::missing, Allowance::extra, Allowance::different, Allowance::extra,
-                              Allowance::declined};  // by Difference::Kind
   Result result{row.outcome};
-  if (row.outcome == Outcome::holds) return result;
-  TrialRow unused;
-  for (const Difference& each : judge_end_state(history, run, unused)) {
-    if (is_break(row.outcome) ? each.is_clear : std::ranges::count(row.unclear, each.name()) > 0)
-      result.places.emplace(kKinds.at(static_cast<std::size_t>(each.kind)), each.name());
+  for (const Deviation& each : unaccepted_deviations(history, run)) {
+    if (is_damage(history, each) == is_break(row.outcome)) result.places.emplace(each.kind, each.name());
   }
+  if (row.outcome == Outcome::holds && !result.places.empty()) result.outcome = Outcome::inconclusive;
   return result;
 }
 

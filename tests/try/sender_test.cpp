@@ -1,9 +1,10 @@
 // What the sender decides, on histories without a process: final statuses, duplicates of --enqueue, and jobs
 // that carry only the number of a row. known/cause_cases.py has whole trials.
 #include "tests/support/catch.hpp"
+#include "try/core/compare/standard.hpp"
 #include "try/core/compare/undone_changes.hpp"
 #include "try/core/guess/evidence.hpp"
-#include "try/core/guess/refusal_records.hpp"
+#include "try/core/guess/refusal_signs.hpp"
 #include "try/core/judge/refusals.hpp"
 #include "try/core/known_queues.hpp"
 #include "try/core/row_numbers.hpp"
@@ -52,6 +53,8 @@ TEST_CASE("a refused payment has no net effect only if everything is undone") {
     return new_row("PostgreSQL", "ledger", {{"amount", amount}}, owner);
   };
   add_run(history, {kUsual}).stores.rows = {entry("-40", kUsual)};
+  history.baseline.standard = standard_of({}, history);
+  history.has_contract = true;
   history.baseline.operations = {"/v1/charges"};
   Run& run = add_run(history, {kFirst});
   Job& job = run.jobs.front();
@@ -84,6 +87,8 @@ TEST_CASE("a refusal may not keep a fee, a shared change, a credit or an earlier
   };
   const RowChange upgrade{{"PostgreSQL", "accounts"}, Values{{"plan", "free"}}, Values{{"plan", "pro"}}, 0};
   add_run(history, {kUsual}).stores.rows = {entry("-40", "-2", kUsual), marker(kUsual), upgrade};
+  history.baseline.standard = standard_of({}, history);
+  history.has_contract = true;
   Run& run = add_run(history, {kFirst});
   Job& job = run.jobs.front();
   run.stores.rows = {entry("-40", "-2", kFirst), entry("40", "0", kFirst)};
@@ -93,9 +98,9 @@ TEST_CASE("a refusal may not keep a fee, a shared change, a credit or an earlier
   run.stores.rows = {upgrade};
   CHECK(effect_of_refused(history, job) == "written to accounts");
 
-  history.baseline.stores = std::make_shared<ExpectedState>();
   run.stores.rows = {new_row("PostgreSQL", "wallet_credits", {{"amount", "40"}}, kFirst)};
   CHECK(effect_of_refused(history, job) == "written to wallet_credits");
+  history.has_contract = false;
   run.stores.rows = {marker(kFirst)};
   job.attempts = 1;
   CHECK(effect_of_refused(history, job).empty());
@@ -147,7 +152,7 @@ TEST_CASE("a reversal is no duplicate, but a second pair of entries is") {
       for (const char* const amount : amounts)
         run.stores.rows.push_back(new_row("PostgreSQL", "ledger", {{"amount", amount}}, id));
     }
-    Differences found{{Difference::Kind::repeated, true, {"PostgreSQL", "ledger"}, "", "", 2, {kFirst}}};
+    Differences found{{Difference::Kind::repeated, {"PostgreSQL", "ledger"}, "", "", 2, {kFirst}}};
     restate_undone_changes(history, history.runs.back(), found);
     return found.front().kind;
   };
@@ -165,12 +170,11 @@ TEST_CASE("a pass says so if only a retry after a 4xx did the work") {
   history.finished = {1};
   const auto assumptions_if_retried_at = [&](std::size_t moments) {
     run.jobs.front().retried = {422, moments};
-    TrialAnswer answer;
-    answer.source = &Webhook::kKind;
-    note_refusals(history, answer);
-    return answer.assumptions;
+    TrialAssumptions assumptions;
+    assume_retries(history, Webhook::kKind, assumptions);
+    return assumptions;
   };
-  CHECK(assumptions_if_retried_at(0) == std::vector<std::string>{"the sender retries after status 422"});
+  CHECK(assumptions_if_retried_at(0).contains("status:422"));
   CHECK(assumptions_if_retried_at(1).empty());
 }
 

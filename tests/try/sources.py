@@ -19,6 +19,7 @@ GUESTS, EXAMPLES = ROOT / "tests/try/guests", ROOT / "examples"
 PYTHON, AIOKAFKA_PYTHON = sys.executable, ROOT / "build/aiokafka/bin/python"
 PASS, TWICE, LOST = (0, "PASS"), (1, "payment 1 charged twice"), (1, "payment 1 never charged")
 os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
+REPORTS_FAILURES = "--function", "ReportBatchItemFailures=true"
 
 
 class Trials(unittest.TestCase):
@@ -193,7 +194,11 @@ for connection in first, second, first:
 @needs("node --version")
 class Lambda(Trials):
     def node(self, expected, fault, handler, *words):
-        self.check(expected, fault, "--lambda", "lambda_handlers." + handler, *words)
+        self.check(expected, fault, "--lambda", "lambda_handlers." + handler, *REPORTS_FAILURES, *words)
+
+    def test_a_reported_failure_counts_only_with_the_setting(self):
+        self.check((3, "lambda:ReportBatchItemFailures"), "fail before the charge", "--lambda",
+                   "lambda_handlers.wrongIdentifier")
 
     def test_the_example_passes_only_with_partial_responses(self):
         self.check(PASS, "", "trial.json", cwd=EXAMPLES / "lambda")

@@ -91,7 +91,7 @@ class Shop {
         history.stores.after["/charges"].columns[row.place].insert(column.first);
     }
     Run& run = add_run({sql, design_.handler});
-    run.jobs[0].role = JobRole::declined;
+    run.target_role = run.jobs[0].role = JobRole::declined;
     run.jobs[0].charges.clear();
     return judged(run, FaultAction::decline);
   }

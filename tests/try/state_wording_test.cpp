@@ -34,10 +34,10 @@ TEST_CASE("a failure names the payment, the place and both values", "[wording]")
   CHECK(found_after_repeat({"create table pots(name primary key, balance); insert into pots values ('a', 0), "
                             "('b', 0)",
                             "update pots set balance = balance + iif(name = 'a', 9.99, -9.99)"}) ==
-        "pots.balance changed too much (up by 29.97 instead of 19.98, down by 29.97 instead of 19.98)");
+        "pots.balance changed too much (by 29.97 instead of 19.98)");
   Shop shop(orders("status = 'paid'"));
   shop.after_decline(orders("status = 'paid'").handler);
-  CHECK(shop.row().found == "payment 1 declined, but written to orders.status as if it were paid");
+  CHECK(shop.row().found == "payment 1 declined, but written to orders.status");
 }
 
 TEST_CASE("a wrong request is described by its terms", "[wording]") {
@@ -52,34 +52,31 @@ TEST_CASE("a wrong request is described by its terms", "[wording]") {
     shop.history.runs.back().jobs.front().charges["/transfers"] = sent;
     return shop.row().found;
   };
-  CHECK(found({first}) == "payment 1 never sent to /transfers (amount 399, to b)");
-  CHECK(found({first, first, second}) == "payment 1 sent to /transfers (amount 600, to a) twice");
+  CHECK(found({first}) == "payment 1 never sent to /transfers (to=b)");
+  CHECK(found({first, first, second}) == "payment 1 sent to /transfers (to=a) twice");
   CHECK(found({first, {{"amount", "399"}, {"to", "a"}}}) ==
-        "payment 1 sent to /transfers wrongly (to a instead of b)");
+        R"(payment 1 sent to /transfers wrongly (to "a" instead of "b"))");
 }
 
-TEST_CASE("an unclear difference comes with its rows and the option that decides it", "[wording]") {
+TEST_CASE("a question has one line, and its rows", "[wording]") {
   Shop shop(orders("status = 'paid', deliveries = deliveries + 1"));
   shop.after_repeat();
-  CHECK(shop.row().evidence == Texts{"orders.deliveries changed by 2 instead of 1",
-                                     "Changed in orders: id={id}, deliveries=0 -> 2, status=new -> paid"});
-  shop.options.settings["effects"] = "true";
-  CHECK(shop.answer().notes.back().ends_with("add --compare \"orders.deliveries\"."));
-
-  Shop events({"create table event(name, data)", "insert into event values ('order_placed', '{id}')"});
-  events.after_repeat();
-  CHECK(verdict_line(events.answer())
-            .ends_with("left 2 rows for payment 1 in event in shop.db, instead of 1."));
+  const Question question = shop.answer().questions.at(0);
+  CHECK(question.lines.at(0).starts_with("orders.deliveries: by 2 instead of 1, after "));
+  CHECK(question.cases.at(0).evidence ==
+        Texts{"orders.deliveries changed by 2 instead of 1",
+              "Changed in orders: id={id}, deliveries=0 -> 2, status=new -> paid"});
 }
 
 TEST_CASE("a result lists what was compared and what was ignored", "[wording]") {
   Shop::Design design = orders("status = 'paid', attempts = attempts + 1");
   design.schema += "; create table audit(id)";
   design.handler += "; insert into audit values ('{id}')";
+  design.compare = "not audit";
   Shop shop(design);
   shop.after_repeat();
-  CHECK(shop.answer().compared == Texts{"at the provider: /charges", "in shop.db: orders (status)"});
-  CHECK(shop.answer().ignored.at(0) == "bookkeeping: audit (faults added or lost rows), orders.attempts");
+  CHECK(shop.answer().compared == Texts{"in shop.db: orders", "in what it sends: /charges"});
+  CHECK(shop.answer().ignored == Texts{"by --compare: audit"});
 }
 
 }  // namespace ackboard::trial::state_wording_test

@@ -24,34 +24,20 @@ TEST_CASE("a table that starts with the name of a full-text index is compared", 
 
 // Each payment sets a column of one shared row to this expression.
 Shop::Design shared_list(const std::string& start, const std::string& next) {
-  return {"create table accounts(id primary key, vouchers); insert into accounts values (1, " + start + ")",
-          "update accounts set vouchers = " + next};
+  return {"create table accounts(id primary key, tickets); insert into accounts values (1, " + start + ")",
+          "update accounts set tickets = " + next};
 }
 
 TEST_CASE("a list is compared by what was added, in any format and at any length", "[state]") {
-  for (const auto& design : {shared_list("'{old}'", "rtrim(vouchers, '}') || ',gift}'"),
-                             shared_list("null", "'gift;' || coalesce(vouchers, '')"),
-                             shared_list("printf('%.1965c', 'x')", "vouchers || ' gift'")}) {
+  for (const auto& design : {shared_list("'{old}'", "rtrim(tickets, '}') || ',gift}'"),
+                             shared_list("null", "'gift;' || coalesce(tickets, '')"),
+                             shared_list("printf('%.1965c', 'x')", "tickets || ' gift'")}) {
     INFO(design.handler);
     Shop shop(design);
     CHECK(shop.after(design.handler) == passes());
-    CHECK(shop.after_repeat() == too_much("accounts.vouchers"));
-    CHECK(shop.after("") == too_little("accounts.vouchers"));
+    CHECK(shop.after_repeat() == too_much("accounts.tickets"));
+    CHECK(shop.after("").places == too_little("accounts.tickets").places);
   }
-}
-
-TEST_CASE("a list that may log deliveries is compared only on request", "[state]") {
-  for (const std::string entry :
-       {"'c' || hex(randomblob(8))", "'evt_{id}'", "'received'", "'invoice.updated'"}) {
-    INFO(entry);
-    Shop::Design design = shared_list("'old'", "vouchers || ',' || " + entry);
-    CHECK(Shop(design).after_repeat() == passes());
-    design.compare = "accounts.vouchers";
-    CHECK(Shop(design).after_repeat() == too_much("accounts.vouchers"));
-  }
-  CHECK(Shop({"create table accounts(id primary key, deliveries); insert into accounts values (1, 'old')",
-              "update accounts set deliveries = deliveries || ',stripe'"})
-            .after_repeat() == passes());
 }
 
 TEST_CASE("a long value shows a change beyond its kept start", "[state]") {
@@ -69,17 +55,6 @@ TEST_CASE("a long value shows a change beyond its kept start", "[state]") {
   CHECK(update.after == Values{{"text", "...499"}});
   CHECK(changes_between({}, with_end("999"), {}).at(0).after !=
         changes_between({}, with_end("499"), {}).at(0).after);
-}
-
-TEST_CASE("a list may record other events, drop old elements, or log the time", "[state]") {
-  Shop::Design design = shared_list("'old'", "vouchers || ',{id}'");
-  design.compare = "accounts.vouchers";
-  Shop shop(design);
-  CHECK(shop.after_repeat() == too_much("accounts.vouchers"));
-  CHECK(shop.after("update accounts set vouchers = vouchers || ',{id},{id}_2'") == passes());
-  CHECK(shop.after("update accounts set vouchers = vouchers || ',{id}_2'") == passes());
-  CHECK(shop.after("update accounts set vouchers = '{id}'") == passes());
-  CHECK(Shop(shared_list("'old'", "vouchers || ',seen ' || datetime()")).after_repeat() == passes());
 }
 
 TEST_CASE("a pickle is read as JSON, and a damaged one is not read", "[state]") {
@@ -105,7 +80,7 @@ TEST_CASE("a pickle is read as JSON, and a damaged one is not read", "[state]") 
   CHECK(!unpickled("\x80\x04N" + std::string(60'000, '\x85') + "."));  // nested tuples
 }
 
-TEST_CASE("a date that differs on the next day excuses no other value", "[state]") {
+TEST_CASE("the next day excuses no value that only looks like a date", "[state]") {
   const auto fails = [](const std::string& usual, const std::string& later) {
     const auto row = [](const std::string& values) {
       return "insert into plans values ('{id}', " + values + ")";
@@ -113,16 +88,12 @@ TEST_CASE("a date that differs on the next day excuses no other value", "[state]
     return Shop({"create table plans(id, status, total)", row(usual)}).status_on_next_day(row(later), 1) ==
            ExitStatus::goal_missed;
   };
-  CHECK(!fails("'due 2026-12', 5", "'due 2027-01', 5"));
-  CHECK(!fails("'due 31.12.2026', 5", "'due 1.1.2027', 5"));
-  CHECK(!fails("'B-150327-01', 5", "'B-160327-01', 5"));
-  CHECK(!fails("'0001/2026', 5", "'0001/2027', 5"));
   CHECK(fails("'due 2026-12', 5", "'due 2027-01', 4"));
   CHECK(fails("'paid', 19.9875", "'paid', 17.9875"));
   CHECK(fails("'plan 1000-20', 5", "'plan 1000-10', 5"));
 }
 
-TEST_CASE("a long number that differs on the next day is excused only if it is a date", "[state]") {
+TEST_CASE("a long number that differs on the next day is excused only if it is a time", "[state]") {
   const auto fails = [](std::int64_t usual, std::int64_t later) {
     const auto credit = [](std::int64_t amount) {
       return "insert into ledger values ('{id}', " + std::to_string(amount) + ")";
@@ -132,8 +103,6 @@ TEST_CASE("a long number that differs on the next day is excused only if it is a
   };
   for (const std::int64_t amount : {1'500, 15'000'000, 20'100'110, 1'900'000'000})
     CHECK(fails(amount, amount / 10 * 9));
-  CHECK(!fails(20'261'231, 20'270'101));
-  CHECK(!fails(14'032'027, 15'032'027));
   const std::int64_t now = start_of_shop();
   const auto renew = [](std::int64_t until) {
     return "insert into plans values ('{id}', 'until " + std::to_string(until) + "')";

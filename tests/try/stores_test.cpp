@@ -195,7 +195,8 @@ TEST_CASE_METHOD(Shop, "a mail must be sent, and not again after the payment is 
   CHECK(found("mail_after_record", "fail before the mail of job 1") == "payment 1 never mailed");
   CHECK(found("mail", "cut before the answer of job 1") == "payment 1 mailed twice");
   const TrialAnswer unavoidable = trial("mail_before_record", "kill after the mail of job 1");
-  CHECK(verdict_line(unavoidable) == "PASS: this fault caused no lost mail.");
+  CHECK(verdict_line(unavoidable) ==
+        "PASS: this fault caused no duplicate or missing change in a store, and no lost mail.");
   CHECK(has(unavoidable.notes.at(0), "sent a mail more than once"));
 }
 

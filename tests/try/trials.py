@@ -62,10 +62,11 @@ class Series(Servers):
         self.folder.mkdir(parents=True, exist_ok=True)
         signal.signal(signal.SIGTERM, signal.default_int_handler)
 
-    def trial(self, site, words, ackboard=None, place=None):
+    def trial(self, site, words, ackboard=None, place=None, accepts=False):
         """Runs a review, or a trial up to its first failure. The output goes to output.txt in the site's folder.
 
-        The trial runs in `place`, which is a LivedIn, or else in that folder.
+        The trial runs in `place`, which is a LivedIn, or else in that folder. With `accepts`, its questions are
+        accepted if nothing else went wrong.
         """
         if self.is_stopping:
             raise concurrent.futures.CancelledError()
@@ -89,7 +90,12 @@ class Series(Servers):
             raise concurrent.futures.CancelledError()
         seconds = time.monotonic() - start
         verdict = "timeout" if seconds >= self.arguments.limit else verdict_of(status)
-        return {"verdict": verdict, "seconds": round(seconds, 1)}
+        is_asked = "\n  ackboard try --accept " in (site.folder / "output.txt").read_text(errors="replace")
+        if is_asked and accepts:
+            with open(site.folder / "output.txt", "a") as output:
+                accept = [*command[:2], "--accept", "accepted.json", *command[2:]]
+                verdict = verdict_of(subprocess.run(accept, stdout=output, stderr=output, **options).returncode)
+        return {"verdict": verdict, "seconds": round(seconds, 1), "is_asked": is_asked}
 
     def run_case(self, name, run):
         with Site(self, self.folder / name) as site:

@@ -78,7 +78,7 @@ TEST_CASE("only a complete trial in which every fault was judged is a PASS") {
   }
   SECTION("a run is inconclusive") {
     answer.rows.back().outcome = Outcome::inconclusive;
-    for (const Doubt doubt : {Doubt::not_hit, Doubt::put_off, Doubt::still_waits, Doubt::other_call}) {
+    for (const Doubt doubt : {Doubt::not_hit, Doubt::put_off, Doubt::still_waits}) {
       answer.rows.back().doubt = doubt;
       CHECK(verdict_line(answer).starts_with("INCONCLUSIVE: "));
       CHECK(decisive_run(answer) == &answer.rows.back());

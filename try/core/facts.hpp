@@ -20,6 +20,9 @@ inline constexpr const char *kStreamStateColumn = "(state)", *kClaimedEntry = "c
 inline constexpr const char* kUnknownProtocol =
     "Ackboard cannot read this kind of server; count its effects with --effect";
 
+// The store whose places are the files that the consumer changes.
+inline constexpr const char* kFileStore = "its files";
+
 // A table, or the Redis keys of one form.
 struct StorePlace {
   std::string store, name;  // "PostgreSQL" and "orders"; "redis" and "lock:*"

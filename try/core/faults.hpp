@@ -79,7 +79,7 @@ struct FaultKind {
   std::optional<FaultAction> points_from{};   // the first wave of its run has the points
   std::optional<FaultAction> skipped_with{};  // --skip of that fault also covers this one
   std::optional<FaultAction> form_of{};       // each --skip that covers that fault covers this one
-  bool needs_clear_harm = false;   // without a contract, an unclear difference is only a stated guess
+
   bool interleaves = false;        // the first copy continues while the second is inside the job
   bool is_in_same_second = false;  // all events of the payment have the time of the last one
 

@@ -25,10 +25,6 @@ inline std::uint32_t count_of(const std::map<std::string, std::vector<Values>>& 
 // Stands for a rejection without requeue in Job::put_aside.
 inline constexpr const char* kRejected = " rejected";
 
-// The gap of a race that a repetition can avoid, because the source has learned from it.
-inline constexpr const char* kPausedJobTaken =
-    "some races of one customer (the second worker took over the paused job; lengthen its lease)";
-
 struct AcceptedMail {
   std::uint32_t form = 0;          // equal for the same mail of another delivery or payment
   std::size_t moments_before = 0;  // in Run::moments
@@ -40,6 +36,31 @@ struct RetriedRejection {
   int status = 0;                  // 0 if there was none
   std::size_t moments_before = 0;  // the size of Run::moments at the redelivery
 };
+
+// Something that a job lacks, and that may still come.
+struct MissedEffect {
+  StorePlace place;  // its store is kCommandStore for a named effect, and kChannelStore for a notification
+  std::string column{}, selector{};
+  Allowance kind = Allowance::missing;
+
+  friend auto operator<=>(const MissedEffect&, const MissedEffect&) = default;  // NOLINT(*-use-nullptr)
+};
+using MissedEffects = std::set<MissedEffect>;
+inline constexpr const char *kCommandStore = "(command)", *kChannelStore = "(channel)";
+
+// Something that a pass depends on, and that only the user can know.
+struct Assumption {
+  std::string clause;  // "the sender retries after status 404"
+  std::string advice;  // for the case that it is false
+};
+// By their names in a contract: "status:404".
+using TrialAssumptions = std::map<std::string, Assumption>;
+
+// For a fault that did not happen as planned. `gap` names the case, and has the reason in parentheses.
+inline void assume_untested_is_safe(const std::string& gap, TrialAssumptions& all) {
+  all.try_emplace("untested:" + gap.substr(0, gap.find(" (")),
+                  Assumption{"a case that it failed to test is safe: " + gap, ""});
+}
 
 struct Job {
   JobRole role = JobRole::usual;
@@ -59,7 +80,6 @@ struct Job {
   std::optional<Elapsed> first_rejected_at;
   std::map<std::string, std::vector<Values>> charges;  // by provider operation, the terms of each execution
   std::map<std::string, std::uint32_t> messages;       // by destination
-  std::map<std::string, std::vector<Values>> message_terms;  // their distinct amounts and currencies
   // All fields that are not secret, of the first executions and of the first messages.
   std::map<std::string, std::vector<Values>> charge_fields, message_fields;
   // By destination, the size of Run::moments at each message without an ID that its batch has sent.
@@ -71,7 +91,7 @@ struct Job {
   std::map<std::string, std::string> states;
   std::uint32_t mails = 0, uncommitted_messages = 0;
   std::vector<AcceptedMail> accepted_mails;
-  std::set<std::string> missed;        // the effects that it lacked when the wait for them was given up
+  MissedEffects missed;                // the effects that it lacked when the wait for them was given up
   std::string delay;                   // why a relay may have been right to wait at that time
   std::string due_later;               // the evidence that its queue will run it after the horizon
   std::vector<std::string> put_aside;  // the destinations from which it may still return
@@ -176,9 +196,11 @@ struct Run : FaultSchedule {
   std::size_t index = 0;
   Elapsed start{0};
   std::vector<Job> jobs;
-  std::optional<Job> account;   // collects the lines that name the jobs' shared customer
-  std::string gap;              // the entry for "Not tested", if the run could not test its fault
-  std::size_t reference = 0;    // the run with the same messages, in their natural order and without faults
+  std::optional<Job> account;  // collects the lines that name the jobs' shared customer
+  std::string gap;             // the entry for "Not tested", if the run could not test its fault
+  std::size_t reference = 0;   // the run with the same messages, in their natural order and without faults
+  bool went_astray =
+      false;  // the gap is due to chance or to a short lease, and the fault did not happen as planned
   bool is_blocked = false;      // the consumer retries a job that cannot succeed, or has stopped at it
   bool is_unconfirmed = false;  // it deviated, and its repetition did not
   bool is_reused = false;       // it began with the process of the run before
@@ -209,6 +231,11 @@ struct Run : FaultSchedule {
   std::string lost_clock;        // why a wait of this run could not skip, although the clock was on
   Millis lease_in_queue{0};      // how much longer its queue held a job when the run was given up
   bool awaited_restart = false;  // its library kept a job for a live worker until Ackboard restarted that
+
+  void go_astray(std::string its_gap) {
+    gap = std::move(its_gap);
+    went_astray = true;
+  }
 
   [[nodiscard]] bool is_baseline() const { return index == 0; }
   [[nodiscard]] bool is_serial() const { return pace == Pace::serial; }
@@ -273,12 +300,10 @@ struct Effect {
   std::string value{};  // the right value of a state
   double step = 1;      // what one job adds to a total, or its number of mails
 
-  // Stands for the effect in Job::missed. No operation or destination starts with a space.
-  [[nodiscard]] std::string key() const { return kind == Kind::mail ? " " : " =" + name; }
+  [[nodiscard]] MissedEffect key() const { return {{kCommandStore, name}}; }
   [[nodiscard]] std::string title() const { return name.empty() ? "--effects" : name; }
 };
 
-struct ExpectedState;
 struct Standard;
 
 // What the fault-free run showed, and therefore what every job must have.
@@ -287,7 +312,6 @@ struct Baseline {
   std::vector<Effect> effects;
   bool counts_rows = false;   // a command prints some of the effects, or a store is compared
   std::vector<Sight> sights;  // of the last job
-  std::shared_ptr<const ExpectedState> stores{};  // nullptr until the stores have been read
   std::shared_ptr<const Standard> standard{};
   std::shared_ptr<const Run> usual_run{};  // see run_with_usual_steps()
 };
@@ -299,6 +323,7 @@ struct Traits {
   bool has_proxy = false, watches_sqlite = false, watches_files = false;
   std::set<std::string> unseen_effects;         // no observed write changed them
   std::set<std::string> unchanged_states;       // those of them that kept the value which --setup gave them
+  std::set<std::string> ignored_files;          // the logs and temporary files that the consumer appended to
   std::set<std::string> sqlite_files;           // that the consumer wrote
   std::string privileged_program;               // such as sudo, which cannot work while SQLite is watched
   std::set<std::string> other_servers;          // the consumer connected to these addresses without a proxy
@@ -308,10 +333,8 @@ struct Traits {
   std::set<std::string> repeatable_operations;  // a response file declares them at-least-once
   std::set<std::string> mail_like_operations;   // those of them that are "once unless interrupted"
   std::set<std::string> declinable_operations;  // a response file gives their route the form of a decline
-  // What a pass takes for granted about an API, each with the way to confirm it.
-  std::map<std::string, std::string> assumptions;
-  // Like an assumption, but it also leaves a pass under a contract. Each has its note.
-  std::map<std::string, std::string> conditions;
+  TrialAssumptions assumptions;
+  std::string immediate_rerun;  // the note that a scheduled job was not left waiting for its next period
   std::set<std::string> aged_columns;      // a query selects the rows in which one is long past
   std::set<std::string> deadline_columns;  // a query compares one with the present time
   // By table and column, the least age in seconds at which a query has selected rows.
@@ -360,7 +383,7 @@ struct History {
   Baseline baseline;
   StoreCatalog stores;
   Traits traits;
-  bool has_contract = false;  // no name of a table, column or value may then decide a result
+  bool has_contract = false;  // every deviation that it does not accept is then a failure
   bool is_review = false;
   bool is_counted = false;  // the effects were counted after the last run
 

@@ -58,16 +58,11 @@ struct Symptom {
   [[nodiscard]] bool is_in_store() const {
     return harm == Harm::duplicate_effect || harm == Harm::missing_effect || harm == Harm::wrong_state;
   }
-  // A table that may only be bookkeeping, such as a log of deliveries, can differ in every such run.
-  [[nodiscard]] static bool shows_no_damage(const TrialRow& other) {
-    return other.outcome == Outcome::holds || (other.outcome == Outcome::inconclusive &&
-                                               other.doubt == Doubt::unclear && !other.has_known_damage);
-  }
   // Whether another run shows that the redelivery of a finished payment does no harm.
   [[nodiscard]] bool recognizes_redelivery() const {
     return std::ranges::any_of(answer.rows, [](const TrialRow& other) {
       return other.faults.front().moment.kind == MomentKind::acknowledged && other.was_redelivered &&
-             shows_no_damage(other);
+             other.outcome == Outcome::holds;
     });
   }
   // Whether the redelivery of a finished payment repeats the same change.
@@ -82,7 +77,7 @@ struct Symptom {
     return std::ranges::any_of(answer.rows, [&](const TrialRow& other) {
       const TrialFault& fault = other.faults.front();
       return fault.action == action && (is_extra(action) || fault.moment == row.faults.front().moment) &&
-             shows_no_damage(other);
+             other.outcome == Outcome::holds;
     });
   }
 };

@@ -4,7 +4,9 @@
 #include <ctime>
 
 #include "try/core/compare/effects.hpp"
-#include "try/core/guess/expected_state.hpp"
+#include "try/core/compare/runs.hpp"
+#include "try/core/compare/standard.hpp"
+#include "try/core/guess/names.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -28,14 +30,13 @@ class RowConcealer {
     ids_.erase(0);
   }
 
-  // The expected values come first, so that they have the same labels in every shard.
   void conceal() {
-    if (history_.baseline.stores) {
-      const auto state = std::make_shared<ExpectedState>(*history_.baseline.stores);
-      for (auto* const places : {&state->own, &state->shared}) {
-        for (auto& [place, expected] : *places) conceal(expected);
+    for (const Habits* const habits :
+         {&history_.baseline.standard->own, &history_.baseline.standard->shared}) {
+      for (const auto& [place, habit] : *habits) {
+        for (const auto& [name, how] : habit.measures.of_changed)
+          column_at(place, pattern_of(name).name).is_counter = how.measure == Measure::change;
       }
-      history_.baseline.stores = state;
     }
     const auto cells = std::make_shared<RowValues::Pool>();
     for (Run& run : history_.runs) {
@@ -75,19 +76,6 @@ class RowConcealer {
         if (!column.is_secret && (is_changed || info_at(history_, row.place).unique.contains(name)))
           column.shown.insert(value);
       }
-    }
-  }
-
-  void conceal(ExpectedPlace& expected) {
-    for (auto& [name, sum] : expected.step.columns) {
-      Column& column = column_at(expected.place, name);
-      if (!column.is_secret) continue;
-      if (expected.columns.contains(name) && expected.columns.at(name).invariant == Invariant::change)
-        column.is_counter = true;
-      std::map<std::string, double> values;
-      for (const auto& [value, times] : sum.values) values[concealed(column, value)] += times;
-      if (values != sum.values) sum.gain = sum.loss = 0;  // the gain of a new number is that number
-      sum.values = std::move(values);
     }
   }
 
@@ -154,7 +142,7 @@ std::map<PlaceColumn, std::map<std::string, int>> secret_values_of(const History
 }  // namespace
 
 void conceal_rows(History& history) {
-  if (!history.runs.empty()) RowConcealer(history).conceal();
+  if (history.baseline.standard) RowConcealer(history).conceal();
 }
 
 std::vector<std::pair<std::string, std::string>> stored_tokens(const History& history) {

@@ -25,8 +25,8 @@ inline auto members_of(Run& run) {
       run.moments, run.wave_ends, run.story, run.stores, run.totals, run.last_delivered, run.exits, run.hits,
       run.moments_at_hit, run.is_duplicating, run.is_stalled, run.outage, run.is_stuck, run.trouble,
       run.response, run.reused_key, run.awaits_retry, run.had_ack_timeout, run.has_lost_replica,
-      run.gave_up_early, run.absorbed_error, run.end, run.is_unconfirmed, run.skipped, run.horizon,
-      run.lost_clock, run.lease_in_queue, run.awaited_restart, run.skipped_after_end);
+      run.gave_up_early, run.absorbed_error, run.end, run.is_unconfirmed, run.went_astray, run.skipped,
+      run.horizon, run.lost_clock, run.lease_in_queue, run.awaited_restart, run.skipped_after_end);
 }
 
 }  // namespace ackboard::trial

@@ -1,7 +1,6 @@
 #include "try/division/merge.hpp"
 
 #include "try/core/compare/standard.hpp"
-#include "try/core/guess/expected_state.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/usual_steps.hpp"
 #include "try/division/members.hpp"
@@ -143,11 +142,6 @@ class Merger {
   void forget_judgments() {
     history_.finished.clear();
     history_.baseline.standard->judged.clear();
-    if (!history_.baseline.stores) return;
-    const auto expected = std::make_shared<ExpectedState>(*history_.baseline.stores);
-    expected->equal_runs.clear();
-    expected->rule = CompareRule(options_.setting("compare"));
-    history_.baseline.stores = expected;
   }
 
   [[nodiscard]] Traits traits_before(std::size_t stage) const {

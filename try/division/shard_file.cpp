@@ -10,7 +10,6 @@
 
 #include "io/files/whole_file.hpp"
 #include "try/core/copy_paths.hpp"
-#include "try/core/guess/expected_state.hpp"
 #include "try/core/guess/names.hpp"
 #include "try/core/url.hpp"
 #include "try/division/concealed_requests.hpp"
@@ -74,13 +73,6 @@ class Archive {
     written_ += known->second;
   }
 
-  void transfer(std::shared_ptr<const ExpectedState>& pointer) {
-    std::optional<ExpectedState> state;
-    if (pointer) state = *pointer;
-    transfer(state);
-    if (state) pointer = std::make_shared<const ExpectedState>(std::move(*state));
-  }
-
   void transfer(RowValues& row) {
     Values values = row.copy();
     transfer(values);
@@ -90,7 +82,6 @@ class Archive {
   }
 
   // merge_shards() makes these again.
-  void transfer(CompareRule& /*rule*/) {}
   void transfer(std::shared_ptr<const Standard>& /*standard*/) {}
   void transfer(std::shared_ptr<const Run>& /*usual_run*/) {}
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "try/core/compare/standard.hpp"
-#include "try/core/guess/expected_state.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -28,33 +27,20 @@ bool has_change_in(const ChangeSum& sum, const LateColumn& column) {
 }
 
 bool is_compared_column(const History& history, const LateColumn& column) {
-  if (history.has_contract) {
-    const Habits& habits =
-        column.is_shared ? history.baseline.standard->shared : history.baseline.standard->own;
-    const auto habit = habits.find(column.place);
-    if (habit == habits.end()) return false;
-    const PlaceTally& step = habit->second.step;
-    return std::ranges::any_of(
-               step.changed, [&](const auto& each) { return pattern_of(each.first).name == column.name; }) ||
-           (step.rows() + step.deleted > 0 && !habit->second.unread.contains(""));
-  }
-  const ExpectedState& state = *history.baseline.stores;
-  const auto& places = column.is_shared ? state.shared : state.own;
-  const auto found = places.find(column.place);
-  if (found == places.end()) return false;
-  return column.name.empty() ? found->second.counts_rows : found->second.columns.contains(column.name);
+  const Habits& habits =
+      column.is_shared ? history.baseline.standard->shared : history.baseline.standard->own;
+  const auto habit = habits.find(column.place);
+  if (habit == habits.end()) return false;
+  const PlaceTally& step = habit->second.step;
+  return std::ranges::any_of(step.changed,
+                             [&](const auto& each) { return pattern_of(each.first).name == column.name; }) ||
+         (step.rows() + step.deleted > 0 && !habit->second.unread.contains(""));
 }
 
-bool may_hold_data(const History& history, const CompareRule& rule, const LateColumn& column,
-                   const ChangeSum& sum) {
-  if (history.has_contract)
-    return rule.says(column.place.name, column.name)
-        .value_or(rule.says(column.place.name)
-                      .value_or(!belongs_to_library(column.place) && !is_short_lived(history, column.place)));
-  const PlaceRole role = role_in(history, rule, column.place, sum_at(sum, column.place));
+bool may_hold_data(const History& history, const CompareRule& rule, const LateColumn& column) {
   return rule.says(column.place.name, column.name)
-      .value_or(role != PlaceRole::bookkeeping && role != PlaceRole::outbox &&
-                role_of_column(column.place, column.name) != ColumnRole::bookkeeping);
+      .value_or(rule.says(column.place.name)
+                    .value_or(!belongs_to_library(column.place) && !is_short_lived(history, column.place)));
 }
 
 bool ends_with_ack(const Job& job) {
@@ -218,10 +204,10 @@ Task<> LateRows::learn_shared_rows(Run& run, const ChangeSum& before, bool began
   const CompareRule rule(options.setting("compare"));
   for (const LateColumn& column : differing_columns(after, sum_of_changes(run, {0}), true)) {
     late.erase(column);
-    if (may_hold_data(history, rule, column, after)) periodic_.insert(column);
+    if (may_hold_data(history, rule, column)) periodic_.insert(column);
   }
   undoes_change_ = std::ranges::any_of(late, [&](const LateColumn& column) {
-    return !has_change_in(after, column) && may_hold_data(history, rule, column, before);
+    return !has_change_in(after, column) && may_hold_data(history, rule, column);
   });
   changed_.merge(late);
 }

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/contract_state.hpp"
+#include "try/core/judge/end_state.hpp"
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/outages.hpp"
 #include "try/core/judge/refusals.hpp"
@@ -52,7 +52,7 @@ bool LateWork::suggests_relay(const Run& run) const {
   if (run.absorbed_error && stores_after_fault(run)) return true;
   return std::ranges::all_of(run.jobs, [this](const Job& job) {
     return std::ranges::all_of(missing_effects(history, job),
-                               [this](const std::string& key) { return is_missed_message(history, key); });
+                               [](const MissedEffect& each) { return each.place.store == kMessageStore; });
   });
 }
 

@@ -322,8 +322,7 @@ class Runner {
         workload_of(WorkloadKind::plain, history_.runs.back().job_count == 2 ? 3U : 2U)};
     // A value that comes from the clock must not look constant.
     const Millis age = loop_.since(history_.runs.back().jobs.front().settled_at);
-    if (history_.has_contract && age < std::chrono::seconds(1))
-      co_await loop_.sleep(std::chrono::seconds(1) - age);
+    if (age < std::chrono::seconds(1)) co_await loop_.sleep(std::chrono::seconds(1) - age);
     ++history_.fault_free_runs;
     co_await run_schedule(no_faults, false);
     const Run& run = history_.runs.back();

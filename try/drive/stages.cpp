@@ -3,7 +3,7 @@
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/contract_state.hpp"
+#include "try/core/judge/end_state.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/judge/regressions.hpp"
@@ -114,7 +114,7 @@ Task<> Stages::run_all() {
   if (!options.fault.empty() && !history.finished.empty()) {
     // A new process would finish the work that the selected fault has left undone.
     const Run& selected = history.runs[history.finished.back()];
-    if (std::ranges::all_of(selected.jobs, &std::set<std::string>::empty, &Job::missed))
+    if (std::ranges::all_of(selected.jobs, &MissedEffects::empty, &Job::missed))
       co_await control_values(selected);
     co_await control_next_day(selected);
   }
@@ -210,7 +210,7 @@ Task<> Stages::run_plan(const Plan& plan) {
       doubt_replaced_run(reused, history.runs[run]);
     }
     co_await repeat_if_missed(run);
-    co_await repeat_if_taken_over(run);
+    co_await repeat_if_astray(run);
     co_await end_if_spoiled(history.runs[run]);
     if (can_start_ || !source_has(options, SourceProperty::exits_after_work))
       co_await control_skipping(history.runs[run]);
@@ -284,14 +284,14 @@ Task<> Stages::repeat_if_missed(std::size_t& run) {
     co_return;
   co_await count();
   const std::optional<TrialRow> row = row_of(options, history, seen);
-  if (!row || !row->harms.empty() || !row->unclear.empty())
+  if (!row || !row->harms.empty() || !unaccepted_deviations(history, seen).empty())
     co_return;  // a repeat must not hide a wrong result
   co_await repeat(run);
   if (history.runs[run].hits == 0) ++useless_repeats_;
 }
 
-Task<> Stages::repeat_if_taken_over(std::size_t& run) {
-  if (history.runs[run].gap != kPausedJobTaken) co_return;
+Task<> Stages::repeat_if_astray(std::size_t& run) {
+  if (!history.runs[run].went_astray) co_return;
   co_await count();
   // A run with a wrong result has no gap, and stands.
   if (!gap_of(options, history, history.runs[run]).empty()) co_await repeat(run);
@@ -367,7 +367,7 @@ Task<> Stages::control_period() {
   history.runs.back().idle_time = Millis(0);  // a shorter skip needs a control of its own
   for (const Job& job : history.runs.back().jobs) recorder.close(job);
   traits.has_recurring_work = true;
-  traits.conditions[kImmediateRerun] =
+  traits.immediate_rerun =
       "Even without a fault, a payment's result changed within " + recovery_text(horizon) + " (" + damage +
       "). So Ackboard kept the period only for a missed run and a kill after a charge. For all faults, let "
       "--setup create work that is due only once.";
@@ -442,7 +442,7 @@ Task<> Stages::review(std::size_t& run) {
     // A value such as a duration can look constant.
     const bool may_be_chance =
         fails && row->is_acceptable && seen.is_serial() && !is_repeat &&
-        std::ranges::all_of(unaccepted_deviations(history, seen),
+        std::ranges::all_of(damaging_deviations(history, seen),
                             [](const Deviation& each) { return !each.column.empty(); });
     if (!seen.is_reused && !awaits_rows && !is_stuck_burst && !may_be_chance) {
       const bool still_fails = co_await control_values(seen);

@@ -30,7 +30,7 @@ class Stages : private SourceContext {
   [[nodiscard]] bool may_reuse_for(const FaultSchedule& schedule);
   Task<> repeat(std::size_t& run, bool awaits_rows = false);
   Task<> repeat_if_missed(std::size_t& run);
-  Task<> repeat_if_taken_over(std::size_t& run);
+  Task<> repeat_if_astray(std::size_t& run);
   Task<> repeat_if_unready(std::size_t& run);
   Task<> repeat_if_lease_was_unknown(std::size_t& run);
   Task<> count();

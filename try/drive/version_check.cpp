@@ -38,8 +38,9 @@ Task<bool> VersionCheck::fails_without(FaultSchedule schedule, std::size_t field
   if (loop.is_ok()) co_await supervisor.count_effects(true);
   if (!loop.is_ok()) co_return false;
   const Run& seen = history.runs.back();
-  TrialRow row;
-  const Differences differences = judge_end_state(history, seen, row);
+  const EndState state = judge_end_state(history, seen);
+  const Differences& differences = state.differences;
+  const RunFinding& finding = state.finding;
   // A stored copy of the event lacks the fields too.
   const auto is_in_copy = [this](const Difference& each) {
     return std::ranges::any_of(removed_, [&](const RemovedField& field) {
@@ -47,9 +48,9 @@ Task<bool> VersionCheck::fails_without(FaultSchedule schedule, std::size_t field
     });
   };
   const bool is_copy =
-      !differences.empty() && row.harms.size() == 1 && std::ranges::all_of(differences, is_in_copy);
-  if (!seen.is_stuck && (!is_break(row.outcome) || is_copy)) co_return false;
-  failure_ = without_secrets(options, seen.is_stuck ? seen.trouble : row.found);
+      !differences.empty() && finding.harms.size() == 1 && std::ranges::all_of(differences, is_in_copy);
+  if (!seen.is_stuck && (!is_break(finding.outcome) || is_copy)) co_return false;
+  failure_ = without_secrets(options, seen.is_stuck ? seen.trouble : finding.found);
   co_return true;
 }
 
@@ -67,10 +68,11 @@ Task<> VersionCheck::name_needed_field(FaultSchedule schedule, Traits& judged) {
   if (fails_anyway) co_return;
   std::vector<std::string> names;
   for (std::size_t each = passing; each < failing; ++each) names.push_back(removed_[each].name);
-  judged.conditions["your Stripe API version is older than " + removed_[passing].version +
-                    ", which removed " + alternatives(names)] =
+  judged.assumptions["stripe-version"] = {
+      "your Stripe API version is older than " + removed_[passing].version + ", which removed " +
+          alternatives(names),
       "Without " + alternatives(names) + ", the result was: " + failure_ +
-      ". Name the API version of your endpoint with --stripe-version.";
+          ". Name the API version of your endpoint with --stripe-version."};
 }
 
 }  // namespace ackboard::trial

@@ -13,7 +13,7 @@ class VersionCheck : private SourceContext {
       : SourceContext(context), execute_(std::move(execute)) {}
 
   [[nodiscard]] bool is_due(const History& judged) const;
-  // `judged` is a copy of the history, so that these runs can change nothing in it but Traits::conditions.
+  // `judged` is a copy of the history, so that these runs can change nothing in it but Traits::assumptions.
   Task<> run(History& judged);
 
  private:

@@ -2,7 +2,8 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/runs.hpp"
-#include "try/core/guess/expected_state.hpp"
+#include "try/core/guess/first_effects.hpp"
+#include "try/core/guess/place_role.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -46,11 +47,10 @@ std::set<StorePlace> erased_at_restart(const History& history, const CompareRule
     }
   }
   const std::set<StorePlace> refilled = places_where(RowCount::rose, history.runs.back(), changes);
-  const ChangeSum usual = sum_of_changes(first, {job.id});
+  const std::set<StorePlace> usual = changed_places(history, {job.id});
   std::erase_if(emptied, [&](const StorePlace& each) {
-    const PlaceRole role = role_in(history, rule, each, sum_at(usual, each));
     return lasting_stores.contains(each.store) || !refilled.contains(each) || !usual.contains(each) ||
-           role == PlaceRole::outbox || (role == PlaceRole::bookkeeping && !history.has_contract);
+           role_in(history, rule, each) == PlaceRole::outbox;
   });
   return emptied;
 }

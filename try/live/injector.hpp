@@ -42,6 +42,8 @@ class Injector : private TrialContext {
 
   // Whether the job's next requests will fail too. A source does not slow down its retries then.
   [[nodiscard]] bool has_lasting_error(const Job& job) const;
+  // The lasting error that stands for a state of the whole server, such as Redis's LOADING, or null.
+  [[nodiscard]] const ServiceError* server_state(const Run& run) const;
   void end_errors() { lasting_.clear(); }
 
   // Call this only after the runs without faults.

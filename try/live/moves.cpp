@@ -149,7 +149,7 @@ void Injector::fail(const TrialFault& fault, Job& job, Connection& connection) {
   connection.error = error_at(request, kind, kind_);
   if (connection.error == nullptr) {
     if (!request.service) throw std::logic_error("the injection point does not have this error");
-    run.gap = "some errors of Redis (your consumer sent its requests in another order)";
+    run.go_astray("some errors of Redis (your consumer sent its requests in another order)");
     return;
   }
   announce(run, connection.error->trace);
@@ -184,6 +184,16 @@ bool Injector::has_lasting_error(const Job& job) const {
   return error.spread == Spread::all_attempts ||
          (error.delivery == job.attempts - job.seeks && job.seeks <= kMostSeeks &&
           loop.now_with_skips() < error.end + (is_in_sdk ? Timeouts::kLease : Millis(0)));
+}
+
+const ServiceError* Injector::server_state(const Run& run) const {
+  for (const auto& [id, lasting] : lasting_) {
+    const auto job = std::ranges::find(run.jobs, id, &Job::id);
+    if (job != run.jobs.end() && !job->is_settled && lasting.error->state_of &&
+        lasting.spread != Spread::all_attempts && has_lasting_error(*job))
+      return lasting.error;
+  }
+  return nullptr;
 }
 
 const ServiceError* Injector::spread_error(const Moment& moment, const Job& job) {

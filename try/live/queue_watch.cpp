@@ -280,7 +280,7 @@ void QueueWatch::separate(Run& run, const Snapshot& snapshot) {
   const std::set<StorePlace> changed = places_of(run.stores.rows);
   remove_enqueued(run);
   remove_queue_state(run.stores.rows);
-  if (!history.has_contract && !rule_.ignores_everything()) compare_follow_ups(run);
+  if (!rule_.ignores_everything()) compare_follow_ups(run);
   const std::set<StorePlace> left = places_of(run.stores.rows);
   for (const StorePlace& place : changed) {
     if (left.contains(place) || run.end == RunEnd::undecided) continue;
@@ -312,19 +312,18 @@ void QueueWatch::compare_follow_ups(Run& run) {
         if (index == 0 || index >= times) run.stores.rows.push_back(found.jobs[index]);
       }
       run.stores.rows.insert(run.stores.rows.end(), found.follow_ups.begin(), found.follow_ups.end());
-      // The comparison allows a repeated row in a table that is named like a queue.
-      if (!is_named && run.end != RunEnd::undecided && found.follow_ups.size() > found.usual_follow_ups &&
-          role_of_place(place, {}, {}) == PlaceRole::outbox)
-        traits.assumptions["a job that your consumer adds to " + place.name + " may run twice"] =
-            "It added one again after a fault. If that does harm, add --compare \"" + place.name + "\".";
     }
   }
 }
 
-// A contract allows no guess, so a review asks about the places that only seem to be the queue's.
+// A contract allows only the guesses that it confirms.
 void QueueWatch::remove_queue_state(RowChanges& rows) {
   const auto may_guess = [this](const StorePlace& place) {
-    return !history.has_contract && !rule_.says(place.name) && !is_named_by_user(place);
+    const auto confirms = [&](const Acceptance& each) {
+      return each.kinds.contains(Allowance::assumed) && each.place.text() == "queue:" + place.name;
+    };
+    return (!history.has_contract || std::ranges::any_of(contract_.accepted, confirms)) &&
+           !rule_.says(place.name) && !is_named_by_user(place);
   };
   std::erase_if(rows, [&](const RowChange& row) {
     if (!exists_ || is_named_by_user(row.place)) return false;
@@ -348,13 +347,8 @@ void QueueWatch::remove_queue_state(RowChanges& rows) {
 }
 
 void QueueWatch::state_guess(const std::string& place) {
-  if (!guessed_places_.insert(place).second) return;
-  traits.assumptions.erase(guess_);
-  const bool is_one = guessed_places_.size() == 1;
-  guess_ = listed({guessed_places_.begin(), guessed_places_.end()}) + (is_one ? " is" : " are") +
-           " the state of your queue";
-  traits.assumptions[guess_] = is_one ? "If it holds an effect, add --compare \"" + place + "\"."
-                                      : "If one holds an effect, name it with --compare.";
+  traits.assumptions["queue:" + place] = {place + " is the state of your queue",
+                                          "If it holds an effect, add --compare \"" + place + "\"."};
 }
 
 }  // namespace ackboard::trial

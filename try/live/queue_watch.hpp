@@ -66,8 +66,6 @@ class QueueWatch : private TrialContext {
   std::map<std::uint32_t, std::size_t> jobs_at_script_;    // how many there were at its request, by its form
   std::map<std::uint32_t, bool> adding_scripts_;           // whether a call of this form has ever added one
   QueueSchemas schemas_;
-  std::set<std::string> guessed_places_;
-  std::string guess_;  // their entry in Traits::assumptions
   Elapsed spent_{0};
 };
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <ctime>
 
-#include "try/core/guess/names.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/values.hpp"
 #include "try/live/older_rows.hpp"
@@ -30,12 +29,11 @@ bool is_from_earlier_trial(const RowChange& change) {
 }
 
 // A shared balance can name the payment that created its row.
-// Under a contract, any number that goes on counting is a balance.
-bool changes_amount(const RowChange& change, bool has_contract) {
+// Any number that goes on counting is a balance.
+bool changes_amount(const RowChange& change) {
   return std::ranges::any_of(change.after, [&](const auto& column) {
     const auto old = change.before.find(column.first);
     if (old == change.before.end() || old->second == column.second) return false;
-    if (!has_contract) return role_of_column(change.place, column.first) == ColumnRole::amount;
     const std::time_t now = trial_unix_time();
     return amount_in(old->second).value_or(0) != 0 && amount_in(column.second) &&
            std::abs(time_in(column.second, now).value_or(0) - static_cast<double>(now)) > 2 * kDaySeconds;
@@ -133,7 +131,7 @@ Task<> StoreWatch::update() {
   skipped_.clear();
   for (RowChange& change : changes_of_run()) {
     const bool is_late = change.owner != 0 && run_of_id_.at(change.owner) != run_->index;
-    const bool is_shared = changes_amount(change, history.has_contract) &&
+    const bool is_shared = changes_amount(change) &&
                            (is_late ? !was_unfinished(history.runs[run_of_id_.at(change.owner)], change.owner)
                                     : change.owner == 0);
     if (is_shared) change.owner = 0;

@@ -85,7 +85,6 @@ void UnnamedMessages::decide(const std::string& name, Destination& destination) 
   for (const Sent& each : sent) destination.forms[each.job->id].insert(each.form);
   for (Job& job : jobs) {
     job.messages.erase(effect_apart(name));
-    job.message_terms.erase(effect_apart(name));
     job.message_fields.erase(effect_apart(name));
   }
   if (destination.forms.size() < jobs.size()) {

@@ -58,14 +58,14 @@ class AnswerMasker {
 
 // A struct with a base class cannot be unpacked, so the members of an answer are listed by name.
 void hide_older_texts(const OlderTexts& texts, TrialAnswer& answer) {
-  static_assert(member_count<TrialAnswer>() == 60, "if the new member has text, add it to the list below");
+  static_assert(member_count<TrialAnswer>() == 61, "if the new member has text, add it to the list below");
   if (texts.is_empty()) return;
-  AnswerMasker(texts).hide_all(
-      static_cast<Ending&>(answer), answer.effects, answer.wrong_effects, answer.wrong_effect_places,
-      answer.wrong_effect_cause, answer.questions, answer.assumptions, answer.recovery, answer.rows,
-      answer.pairs, answer.crowd, answer.notes, answer.not_tested, answer.standing_limits, answer.compared,
-      answer.ignored, answer.sights, answer.summary, answer.comparison, answer.accepted_losses, answer.doubts,
-      answer.repeatable_operations, answer.mail_like_operations);
+  AnswerMasker(texts).hide_all(static_cast<Ending&>(answer), answer.effects, answer.wrong_effects,
+                               answer.wrong_effect_places, answer.wrong_effect_cause, answer.questions,
+                               answer.recovery, answer.rows, answer.pairs, answer.crowd, answer.notes,
+                               answer.not_tested, answer.standing_limits, answer.compared, answer.ignored,
+                               answer.sights, answer.summary, answer.comparison, answer.accepted_losses,
+                               answer.doubts, answer.repeatable_operations, answer.mail_like_operations);
 }
 
 }  // namespace ackboard::trial

@@ -370,6 +370,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
     if (effect.entry && !filter.objection_to(*effect.entry).empty()) effect.entry.reset();
   }
   for (Question& question : answer.questions) {
+    std::ranges::for_each(question.lines, hide_evidence);
     for (Question::Case& each : question.cases) std::ranges::for_each(each.evidence, hide_evidence);
   }
   hide_in_summary(answer, hide_evidence);

@@ -90,6 +90,16 @@ bool ValueFilter::has_secret(const std::string& text) const {
   return secrets_.mask(text, Secrets::Text::evidence) != text;
 }
 
+std::string ValueFilter::without_secret(const std::string& name) const {
+  const std::string masked = secrets_.mask(name, Secrets::Text::evidence);
+  if (masked == name) return name;
+  const auto start = std::ranges::mismatch(name, masked).in1;
+  const auto end =
+      std::mismatch(name.rbegin(), std::make_reverse_iterator(start), masked.rbegin(), masked.rend())
+          .first.base();
+  return std::string(name.begin(), start).append("***").append(end, name.end());
+}
+
 std::string ValueFilter::objection_to_name(const std::string& name) const {
   if (secrets_.has_older_text(name)) return "from an older row";
   if (has_secret(name)) return "a secret";

@@ -14,6 +14,8 @@ class ValueFilter {
   [[nodiscard]] std::string objection_to(const ContractEffect& effect) const;
   // Replaces each word of a selector's value that must not be stored with a wildcard.
   [[nodiscard]] std::string as_pattern(const std::string& value) const;
+  // Replaces a secret in the name of a place with ***, which a contract takes for any text.
+  [[nodiscard]] std::string without_secret(const std::string& name) const;
   [[nodiscard]] bool has_secret(const std::string& text) const;
   [[nodiscard]] std::string objection_to_name(const std::string& name) const;
 

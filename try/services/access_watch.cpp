@@ -17,6 +17,9 @@ std::string server_of_call(const SystemCall& call) {
          std::to_string(call.server.port());
 }
 
+// A start and the first payment may fill caches.
+bool is_past_first_payment(const Run& run) { return run.last_delivered >= std::min(run.job_count, 2U); }
+
 // "shop.db" for "shop.db-wal".
 std::string without_journal_ending(const std::string& path) {
   for (const std::string_view ending : {"-wal", "-journal", "-shm"}) {
@@ -28,8 +31,7 @@ std::string without_journal_ending(const std::string& path) {
 }  // namespace
 
 WatchedCalls AccessWatch::calls_to_watch(const Consumer& consumer) const {
-  const bool watches_all = consumer.run->is_baseline() || options.copy;
-  return {.files = watches_all || options.protection->has_view(), .file_locks = watches_all};
+  return {.files = true, .file_locks = consumer.run->is_baseline() || options.copy};
 }
 
 bool AccessWatch::permits(SystemCallWatch& watch, const SystemCall& call, const Consumer& consumer) {
@@ -43,8 +45,9 @@ bool AccessWatch::permits(SystemCallWatch& watch, const SystemCall& call, const 
     watch.resume(call, EACCES);
     return false;
   }
-  if (consumer.run->is_baseline() && ruling.peer != Ruling::Peer::stateless)
-    note_file_call(call, *consumer.run);
+  const Run& run = *consumer.run;
+  files_.note(call, run.is_baseline() && is_past_first_payment(run));
+  if (run.is_baseline() && ruling.peer != Ruling::Peer::stateless) note_file_call(call, run);
   return true;
 }
 
@@ -79,12 +82,11 @@ void AccessWatch::note_peer(const SystemCall& call, Ruling::Peer peer, bool is_b
                      "--database or --proxy."});
 }
 
-// A start and the first payment may fill caches. A socket stays connected.
+// A socket stays connected.
 void AccessWatch::note_file_call(const SystemCall& call, const Run& run) {
-  const bool is_for_payment = run.last_delivered >= std::min(run.job_count, 2U);
   if (call.kind == SystemCall::Kind::unix_socket ||
       (call.kind == SystemCall::Kind::change_file && call.change != SystemCall::Change::attributes &&
-       is_for_payment))
+       is_past_first_payment(run)))
     note_state_in(call.file);
 }
 

@@ -5,6 +5,7 @@
 #include "try/live/service.hpp"
 #include "try/process/protection.hpp"
 #include "try/process/system_calls.hpp"
+#include "try/services/file_store.hpp"
 
 namespace ackboard::trial {
 
@@ -16,6 +17,7 @@ class AccessWatch : private ServiceContext {
   // Call this for each paused call. If it returns false, it has answered the call.
   bool permits(SystemCallWatch& watch, const SystemCall& call, const Consumer& consumer);
   void note_open_files(const Consumer& consumer);
+  void read_files(Snapshot& snapshot) { files_.read(snapshot); }
 
  private:
   [[nodiscard]] std::string shared_access(const SystemCall& call, Ruling::Peer peer,
@@ -23,6 +25,8 @@ class AccessWatch : private ServiceContext {
   void note_peer(const SystemCall& call, Ruling::Peer peer, bool is_baseline);
   void note_file_call(const SystemCall& call, const Run& run);
   void note_state_in(const std::string& file);
+
+  FileStore files_{*this};
 };
 
 }  // namespace ackboard::trial

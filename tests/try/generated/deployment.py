@@ -91,7 +91,7 @@ def source_options(handler, site, skips_time):
     if handler["source"] == "polling":
         return options
     if handler["source"] == "lambda":
-        return ["--lambda", "main", *options]
+        return ["--lambda", "main", "--function", "ReportBatchItemFailures=true", *options]
     options += ["--env", "QUEUE=" + site.name]
     if handler["source"] == "kafka":
         return ["--kafka", site.name, *options]

@@ -1,5 +1,5 @@
 """Known consumers whose result depends on when work arrives: schedules, sequences and a customer's payments."""
-from known.cases import FAIL, PASS, STRICT, Case, pair, temporary
+from known.cases import FAIL, PASS, QUESTION, STRICT, Case, pair, temporary
 
 
 def daily(habits, *options, seed=""):
@@ -51,8 +51,8 @@ CASES = {
     "weekly": Case(daily("weekly sums", "--every", "7d", "--quick"), PASS, says=AT_ONCE),
     "weekly:today": Case(daily("weekly", "--every", "7d", *MISSED), FAIL),
     "weekly:from_today": Case(daily("", "--every", "7d", *MISSED), PASS, never_says=AT_ONCE),
-    "weekly_missed": Case(daily("weekly", "--every", "7d", *MISSED), PASS, leaves_out=("how much a run makes up",)),
-    "drift:from_today": Case(daily("", *DAY, *MISSED), PASS, leaves_out=("counted from the day of a late run",)),
+    "weekly_missed": Case(daily("weekly", "--every", "7d", *MISSED), PASS, says=("makes up for a missed one",)),
+    "drift:from_today": Case(daily("", *DAY, *MISSED), QUESTION, says=("dates that a late run writes",)),
     "weekly_charge": Case(WEEKLY_CHARGE, PASS),
     "weekly_charge:dated_key": Case(WEEKLY_CHARGE, FAIL, says=("charged twice",)),
     "old_rows": Case(daily("takes_two charges sums", *RERUN, seed=old_rows(7)), PASS),

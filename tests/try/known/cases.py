@@ -3,6 +3,7 @@ import json
 from typing import NamedTuple
 
 PASS, FAIL, NO_FAILURE, NO_PASS = ("pass",), ("fail",), ("pass", "inconclusive"), ("fail", "inconclusive")
+QUESTION = ("inconclusive",)
 REDIS = "redis=127.0.0.1:$REDIS"
 
 
@@ -237,7 +238,8 @@ CASES = {
     "own_retry_purging": Case(own_retry("purging"), PASS, leaves_out=("time alone changes your results",)),
     "own_retry_purging:bug": Case(own_retry("purging", *PROVIDER_ERROR), FAIL, says=("charged twice",)),
     # Repeats that look like the usual work.
-    **pair("two_tables", (*REDELIVERY, "--", "python3", "bookings.py", "two_tables"), says=("twice",)),
+    **pair("two_tables", (*REDELIVERY, "--contract", "{}", "--", "python3", "bookings.py", "two_tables"),
+           says=("twice",)),
     "two_listeners": Case(LISTENERS, PASS),
     "two_listeners:bug": Case(LISTENERS, ("error",), says=("even without a fault, your consumer sent the same mail",)),
     # Faults that each source and service must have.

@@ -1,5 +1,5 @@
 """Known consumers whose failure got a wrong cause, or whose result depends on the sender."""
-from known.cases import FAIL, PASS, STRICT, Case, pair, temporary
+from known.cases import FAIL, PASS, QUESTION, STRICT, Case, pair, temporary
 
 ORDER = ("--setup", "insert into orders values ('{id}')")
 FINAL, MAY_REFUSE = ("--final-status", "4xx"), ("--final-status", "422", "--may-refuse")
@@ -22,8 +22,8 @@ CASES = {
     "final_duplicate": Case(endpoint("final_status", "cut before the answer", *FINAL), PASS),
     **pair("final_error", endpoint("final_status", "fail at the query", *FINAL), says=("422, which the sender takes",)),
     "retried_error": Case(endpoint("final_status", "fail at the query"), PASS, never_says=("sender retries",)),
-    "retried_error:bug": Case(endpoint("final_status", "fail at the query"), PASS,
-                              says=("if the sender retries after status 422",)),
+    "retried_error:bug": Case(endpoint("final_status", "fail at the query"), QUESTION,
+                              says=("whether the sender retries after status 422",)),
     **pair("withdrawal", withdrawal(*MAY_REFUSE), says=("undid the payment's change",), never_says=("twice",)),
     **pair("withdrawal_strict", withdrawal(*MAY_REFUSE, *STRICT), says=("undid the payment's change",)),
     "withdrawal:keeps_debit": Case(withdrawal(*MAY_REFUSE), FAIL, says=("already written to ledger",)),

@@ -1,5 +1,5 @@
 """Known consumers that hand work on without a readable payment ID: in a batch's message, or in an encoded job."""
-from known.cases import FAIL, PASS, Case, pair, temporary
+from known.cases import FAIL, PASS, QUESTION, Case, pair, temporary
 
 
 def batch_announcer(*options):
@@ -20,6 +20,6 @@ CASES = {
                               says=("a lost message",)),
     **pair("encoded_follow_up", follow_ups("--compare", "jobs"), says=("jobs",)),
     "encoded_follow_up:original": Case(follow_ups("--compare", "jobs"), FAIL, says=("jobs",)),
-    "guessed_follow_up": Case(follow_ups(), PASS, never_says=("may run twice",)),
-    "guessed_follow_up:bug": Case(follow_ups(), PASS, says=("may run twice",)),
+    "guessed_follow_up": Case(follow_ups(), PASS, never_says=("new rows",)),
+    "guessed_follow_up:bug": Case(follow_ups(), QUESTION, says=("jobs: new rows: 2",)),
 }

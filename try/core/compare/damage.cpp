@@ -63,7 +63,7 @@ void add_store_damage(Damages& all, const Differences& differences, const Run& r
   std::map<const Job*, std::set<StorePlace>> named;
   for (const Difference& each : differences) {
     const Job* const job = job_with(each, run);
-    if (!each.is_clear || (lacks_charge && each.kind != Difference::Kind::repeated)) continue;
+    if (lacks_charge && each.kind != Difference::Kind::repeated) continue;
     if (!named[job].insert(each.place).second) continue;
     if (named[job].size() <= kMostPlaces) {
       Damage damage = damage_of(each, run, job != nullptr);

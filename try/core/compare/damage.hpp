@@ -8,7 +8,6 @@ namespace ackboard::trial {
 struct Difference {
   enum class Kind : std::uint8_t { missing, repeated, different, extra, unpaid };
   Kind kind = Kind::missing;
-  bool is_clear = true;  // otherwise it may be bookkeeping
   StorePlace place;
   std::string column{};     // empty if the number of rows differs
   std::string values{};     // "by 1998 instead of 999"
@@ -31,8 +30,7 @@ struct Damage {
   std::set<std::string> further_places{};  // the differing tables beyond those that are described
   // These are for TrialRow::damage.
   std::string place{}, field{};
-  bool is_in_store = false;             // the run's differences have its place
-  std::set<std::string> late_places{};  // further tables, whose rows came only in a later run
+  bool is_in_store = false;  // the run's differences have its place
 
   [[nodiscard]] Damage at(std::string its_place, std::string its_field = "") const {
     Damage placed = *this;
@@ -47,7 +45,7 @@ using Damages = std::vector<Damage>;
 Harm harm_of(const Difference& difference, const Run& run);
 // Joins equal damage of several jobs. `job` may be null.
 void add_damage(Damages& all, const Damage& damage, const Job* job);
-// Adds the clear differences in a few tables, each once for a payment.
+// Adds the differences in a few tables, each once for a payment.
 void add_store_damage(Damages& all, const Differences& differences, const Run& run);
 
 }  // namespace ackboard::trial

@@ -27,13 +27,7 @@ Map excess_of(const Map& one, const Map& other) {
   return excess;
 }
 
-std::string instead_of(double actual, double usual) {
-  return number_text(actual) + " instead of " + number_text(usual);
-}
-
-std::string shown_value(const std::string& value) {
-  return value == kAnyValue ? "a value" : value == "null" || amount_in(value) ? value : '"' + value + '"';
-}
+using Unit = Contrast::Unit;
 
 std::string value_in(const Values& row, const std::string& column) {
   return row.contains(column) ? row.at(column) : "null";
@@ -118,8 +112,12 @@ class RowComparison {
   Deviation& add_column(const std::string& name, const Values& row, const Values& usual) {
     const std::string value = value_in(row, name), right = value_in(usual, name);
     const bool is_more = is_higher(value, right);
-    Deviation each{is_more ? Allowance::extra : Allowance::different,        {},  name,
-                   shown_value(value) + " instead of " + shown_value(right), row, other_labels(row, usual)};
+    Deviation each{is_more ? Allowance::extra : Allowance::different,
+                   {},
+                   name,
+                   Contrast::of_values(value, right),
+                   row,
+                   other_labels(row, usual)};
     each.is_unusual = !each.marks.empty();
     each.is_new_value = true;
     each.is_copy = is_more && is_same_number(amount_in(value).value_or(0), 2 * amount_in(right).value_or(0));
@@ -130,7 +128,7 @@ class RowComparison {
     const bool is_usual = limit.added.contains(row) && (kind == Allowance::missing || limit.added.size() > 1);
     const double count = is_usual ? or_empty(actual_.added, row) : actual_.rows(),
                  usual = is_usual ? limit.added.at(row) : limit.rows();
-    Deviation each{kind, {}, "", "new rows: " + instead_of(count, usual), row};
+    Deviation each{kind, {}, "", {Unit::new_rows, count, usual}, row};
     if (usual > 0 && std::fmod(count, usual) == 0) each.times = static_cast<std::uint32_t>(count / usual);
     each.marks = marks_of_kind(row);
     return found_.emplace_back(std::move(each));
@@ -184,11 +182,10 @@ class RowComparison {
   void compare_deleted() {
     const bool lacks = exceeds(bounds_.least.deleted, actual_.deleted);
     if (!lacks && !exceeds(actual_.deleted, bounds_.most.deleted)) return;
-    Deviation each{
-        lacks ? Allowance::missing : surplus_kind(),
-        {},
-        "",
-        "deleted rows: " + instead_of(actual_.deleted, (lacks ? bounds_.least : bounds_.most).deleted)};
+    Deviation each{lacks ? Allowance::missing : surplus_kind(),
+                   {},
+                   "",
+                   {Unit::deleted_rows, actual_.deleted, (lacks ? bounds_.least : bounds_.most).deleted}};
     each.action = kDeletedRow;
     each.is_unusual = true;
     each.lacks_usual = lacks;
@@ -230,14 +227,14 @@ class UpdateComparison {
   };
 
   [[nodiscard]] Deviation deviation_in(const Column& column, bool lacks, bool has_more,
-                                       std::string values) const {
+                                       Contrast contrast) const {
     const Allowance surplus = bounds_.is_declined ? Allowance::declined : Allowance::extra;
     Deviation each{!lacks     ? surplus
                    : has_more ? Allowance::different
                               : Allowance::missing,
                    {},
                    column.name,
-                   std::move(values)};
+                   std::move(contrast)};
     each.lacks_usual = lacks;
     for (const auto& [name, other] : actual_.changed) {
       if (other.values.size() == 1) each.row[name] = other.values.begin()->first;
@@ -253,10 +250,12 @@ class UpdateComparison {
     const bool has_more = exceeds(actual.gain, most.gain, slack) || exceeds(actual.loss, most.loss, slack);
     if (!lacks && !has_more) return false;
     const ColumnTally& usual = lacks ? least : most;
-    const std::string values = step.gain > 0 && step.loss > 0
-                                   ? "up by " + instead_of(actual.gain, usual.gain) + ", down by " +
-                                         instead_of(actual.loss, usual.loss)
-                                   : "by " + instead_of(actual.gain - actual.loss, usual.gain - usual.loss);
+    Contrast values(Unit::change, actual.gain - actual.loss, usual.gain - usual.loss);
+    if (step.gain > 0 && step.loss > 0) {
+      values = {Unit::change, actual.gain, usual.gain};
+      values.actual_loss = actual.loss;
+      values.usual_loss = usual.loss;
+    }
     const double size = step.gain + step.loss, times = size == 0 ? 0.5 : (actual.gain + actual.loss) / size;
     found_.emplace_back(deviation_in(column, lacks, has_more, values)).is_copy =
         !lacks && is_same_number(times, std::round(times));
@@ -272,27 +271,15 @@ class UpdateComparison {
         (bounds_.is_next_day && is_same_shift(days - 1, nearest, payments)))
       return false;
     const bool lacks = std::abs(days) < std::abs(nearest);
-    const auto rounded = [](double number) { return number_text(std::round(number * 100) / 100); };
-    found_
-        .emplace_back(deviation_in(column, lacks, !lacks,
-                                   "by " + rounded(days) + " days instead of " + rounded(nearest)))
-        .is_copy = !lacks && step != 0;
+    found_.emplace_back(deviation_in(column, lacks, !lacks, {Unit::days, days, nearest})).is_copy =
+        !lacks && step != 0;
     return true;
-  }
-
-  static std::string counts_text(const Counts& counts) {
-    std::string text;
-    for (const auto& [value, count] : counts)
-      text += (text.empty() ? "" : ", ") + shown_value(value) +
-              (count > 1 ? " " + times_text(static_cast<std::uint32_t>(std::lround(count))) : "");
-    return text.empty() ? "no change" : text;
   }
 
   void compare_values(const Column& column) {
     const Counts &usual = column.step.values, lacking = excess_of(column.least.values, column.actual.values),
                  surplus = excess_of(column.actual.values, column.most.values);
-    const std::string values = counts_text(column.actual.values) + " instead of " +
-                               counts_text((lacking.empty() ? column.most : column.least).values);
+    const Contrast values(column.actual.values, (lacking.empty() ? column.most : column.least).values);
     if (surplus.empty() && !lacking.empty()) found_.push_back(deviation_in(column, true, false, values));
     for (const auto& [value, count] : surplus) {
       Deviation each = deviation_in(column, !lacking.empty(), true, values);
@@ -332,7 +319,7 @@ void add_wrong_time(Deviations& all, const WrongTime& time, const PlaceMeasures&
   Deviation each{is_more ? Allowance::extra : Allowance::different,
                  {},
                  column,
-                 shown_value(time.actual.written) + " instead of " + shown_value(time.usual.written)};
+                 Contrast::of_values(time.actual.written, time.usual.written)};
   for (const auto& [name, cell] : fact.columns) {
     if (cell.after) each.row[name] = cell.after->text;
   }

@@ -2,7 +2,7 @@
 // harmless.
 #pragma once
 
-#include "try/core/compare/tally.hpp"
+#include "try/core/compare/contrast.hpp"
 #include "try/core/contract.hpp"
 
 namespace ackboard::trial {
@@ -11,8 +11,8 @@ struct Deviation {
   Allowance kind = Allowance::extra;
   StorePlace place{};
   std::string column{};  // empty if the number of rows differs
-  std::string values{};  // "by 1998 instead of 999"
-  Values row{};          // reduced
+  Contrast contrast{};
+  Values row{};  // reduced
   // The columns that set the row apart from the usual ones, the most telling one first.
   std::vector<std::string> marks{};
   std::string action{};       // kNewRow or kDeletedRow, if that sets the row apart
@@ -22,7 +22,10 @@ struct Deviation {
   bool lacks_usual = false;   // a relay may still bring the usual row or value
   std::uint32_t times = 1;    // how often the usual rows were written
   Owners owners{};
-  std::string row_key{};  // the column of `row` that tells a changed row from the others
+  std::string row_key{};           // the column of `row` that tells a changed row from the others
+  bool is_of_each_object = false;  // each event type stores its own object here
+  bool may_be_mirror = false;      // so it does, and another place books the amount once
+  bool is_of_refusal = false;      // the consumer has refused the payment for good, and left this behind
 
   [[nodiscard]] std::string name() const { return column.empty() ? place.name : place.name + "." + column; }
 };

@@ -93,17 +93,26 @@ bool arrives_after_lease(const History& history, const Job& job, SendPoints poin
          arrival != story.end() && arrival->at - pause->at >= lease;
 }
 
-// Whether the fault only runs a second copy of the job beside the first, and interrupts neither. A queue
-// redelivers a message only after it has taken it from the first copy, and a relay can take over from
-// another.
-bool only_adds_copy(const History& history, const Job& job, const TrialFault& fault, SendPoints points) {
+// Whether something that the trial saw can end a claim, so that a relay may rightly take over paused work.
+bool has_seen_lease(const History& history) {
+  const Traits& traits = history.traits;
+  return traits.longest_lease > Timeouts::kShortestLease || !traits.deadline_columns.empty() ||
+         !traits.aged_columns.empty() || !traits.expiring_keys.empty() ||
+         !history.stores.queue_library.empty();
+}
+
+// Whether the fault only runs other work beside the job, and interrupts nothing. A queue redelivers a message
+// only after it has taken it from the first copy.
+bool only_pauses(const History& history, const Job& job, const TrialFault& fault, SendPoints points) {
   const Traits& traits = history.traits;
   const FaultKind& kind = kind_of(fault.action);
   if (traits.further.runs_again) return kind.makes(Move::redeliver);
   const bool is_endpoint = traits.further.sends_rivals && !traits.further.republishes;
-  return (kind.makes(Move::send_rival) || (kind.makes(Move::redeliver) && is_endpoint)) &&
-         fault.moment.job == job.number && history.runs[job.run].exits == 0 && !traits.has_relay &&
-         !traits.looks_up_work && !outlasts_lease(history, job, points) &&
+  const bool adds_copy = fault.moment.job == job.number &&
+                         (kind.makes(Move::send_rival) || (kind.makes(Move::redeliver) && is_endpoint));
+  const bool may_be_taken_over = (traits.has_relay || traits.looks_up_work) && has_seen_lease(history);
+  return (adds_copy || (kind.makes(Move::overtake) && is_endpoint)) && history.runs[job.run].exits == 0 &&
+         !may_be_taken_over && !outlasts_lease(history, job, points) &&
          !arrives_after_lease(history, job, points);
 }
 
@@ -148,7 +157,7 @@ bool repeats_avoidably(const History& history, const Job& job, const std::vector
   // A burst has no order of steps, and another workload can have other mails.
   if (!run.is_serial() || (run.reference != 0 && !run.has_sequence())) return false;
   std::vector<TrialFault> faults = run.faults;
-  std::erase_if(faults, [&](const TrialFault& each) { return only_adds_copy(history, job, each, points); });
+  std::erase_if(faults, [&](const TrialFault& each) { return only_pauses(history, job, each, points); });
   if (works_beside_mail(history, points) && may_hit_parallel_gap(run, job, faults)) return false;
   std::map<std::uint32_t, std::uint32_t> sent;
   std::set<std::uint32_t> excused;

@@ -273,7 +273,7 @@ class RunComparison {
     for (const auto& [column, step] : listed_changes(subject.place)) {
       const double change = net_change(subject.facts, column);
       if (change != 0 && !is_sent(subject.place) && std::ranges::count(all, column, &Deviation::column) == 0)
-        all.push_back({Allowance::declined, {}, column, "by " + number_text(change) + " instead of 0"});
+        all.push_back({Allowance::declined, {}, column, {Contrast::Unit::change, change, 0}});
     }
     return all;
   }
@@ -320,10 +320,7 @@ class RunComparison {
     for (const auto& [column, step] : listed_changes(subject.place)) {
       const double change = net_change(subject.facts, column), usual = step * payments.least;
       if (!is_same_number(change, usual) && std::ranges::count(all, column, &Deviation::column) == 0)
-        all.emplace_back(Deviation{Allowance::once,
-                                   {},
-                                   column,
-                                   "by " + number_text(change) + " instead of " + number_text(usual)})
+        all.emplace_back(Deviation{Allowance::once, {}, column, {Contrast::Unit::change, change, usual}})
             .lacks_usual = change / usual < 1;
     }
     return all;

@@ -76,7 +76,7 @@ class SequenceComparison {
     for (const StorePlace& place : places_) {
       for (const std::string& column : habit_at(place).unread)
         all.push_back({Allowance::unread, place, column,
-                       "it differs between two runs of the sequence in its listed order"});
+                       Contrast::because("it differs between two runs of the sequence in its listed order")});
     }
   }
 
@@ -259,10 +259,9 @@ class SequenceComparison {
           facts.size() > 1 && std::ranges::any_of(amounts, is_right) && has_number_in(facts, name, right);
       if (!is_total || is_right(name) || is_running) continue;
       const bool lacks = std::abs(total) < std::abs(right);
-      all.emplace_back(Deviation{lacks ? Allowance::missing : Allowance::extra,
-                                 {},
-                                 name,
-                                 "a total of " + number_text(total) + " instead of " + number_text(right)})
+      all
+          .emplace_back(Deviation{
+              lacks ? Allowance::missing : Allowance::extra, {}, name, {Contrast::Unit::total, total, right}})
           .lacks_usual = lacks;
     }
     return all;

@@ -84,7 +84,9 @@ Deviations shared_values(const History& history, const Run& run) {
   for (const auto& [row, column, text, step] : series_values(history, run)) {
     const JobId first = owners.try_emplace({row.place, column, text}, row.owner).first->second;
     if (first != row.owner)
-      found.emplace_back(Deviation{Allowance::different, row.place, column, "the same for two payments"})
+      found
+          .emplace_back(Deviation{Allowance::different, row.place, column,
+                                  Contrast::because("the same for two payments")})
           .owners = {first, row.owner};
   }
   return found;
@@ -102,9 +104,10 @@ Deviations broken_balances(const History& history, const Run& run) {
         has_balance(history, run, value, *balance - value.step))
       continue;
     found
-        .emplace_back(Deviation{Allowance::different, value.row.place, value.column,
-                                "not " + number_text(std::abs(value.step)) +
-                                    (value.step > 0 ? " above" : " below") + " the one before"})
+        .emplace_back(
+            Deviation{Allowance::different, value.row.place, value.column,
+                      Contrast::because("not " + number_text(std::abs(value.step)) +
+                                        (value.step > 0 ? " above" : " below") + " the one before")})
         .owners = {value.row.owner};
   }
   return found;

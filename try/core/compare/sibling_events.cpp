@@ -194,11 +194,7 @@ class PlaceActivity {
     };
     const double count = count_in(actual_), owed = count_in(owed_);
     if (count <= owed) return;
-    Deviation each{Allowance::extra,
-                   {},
-                   "",
-                   "new rows: " + number_text(count) + " instead of " + number_text(owed),
-                   usual};
+    Deviation each{Allowance::extra, {}, "", {Contrast::Unit::new_rows, count, owed}, usual};
     if (owed > 0 && std::fmod(count, owed) == 0) each.times = static_cast<std::uint32_t>(count / owed);
     all.push_back(std::move(each));
   }
@@ -215,7 +211,7 @@ class PlaceActivity {
         all.emplace_back(Deviation{Allowance::extra,
                                    {},
                                    cell.first,
-                                   cell.second + " instead of " + usual.at(cell.first),
+                                   Contrast::of_values(cell.second, usual.at(cell.first)),
                                    added.first})
             .is_new_value = true;
       }
@@ -242,17 +238,16 @@ std::vector<PlaceActivity> activities_of(const History& history, const Run& run,
   return all;
 }
 
-// A copy of each object is no clear repeat if the consumer books its amount once in another table.
-// A contract must say so itself.
 Deviations repeats_in(const History& history, const Run& run) {
   const std::vector<PlaceActivity> places = activities_of(history, run, {0, run.jobs.front().id});
   Deviations all;
   for (const PlaceActivity& place : places) {
     for (Deviation& each : place.repeats()) {
-      const bool may_be_mirror =
-          !history.has_contract && each.column.empty() && place.has_row_for_each_object() &&
+      each.is_of_each_object = each.column.empty() && place.has_row_for_each_object();
+      each.may_be_mirror =
+          each.is_of_each_object &&
           std::ranges::any_of(places, [&](const PlaceActivity& other) { return other.books_once(each.row); });
-      if (!may_be_mirror) all.push_back(std::move(each));
+      all.push_back(std::move(each));
     }
   }
   return all;
@@ -295,12 +290,6 @@ bool is_repeated_by_siblings(const History& history, const Effect& effect, const
   const Run &run = history.runs.at(job.run), *const unrelated = unrelated_run(history);
   if (job.number != 1 || !job.can_succeed() || times_of(effect, history.baseline, run, job) < 2) return false;
   return unrelated == nullptr || !has_named_effect(history, effect, *unrelated, unrelated->jobs.front());
-}
-
-bool has_row_for_each_object(const History& history, const Run& run, const StorePlace& place) {
-  return std::ranges::any_of(
-      activities_of(history, run, {run.jobs.front().id}),
-      [&](const PlaceActivity& each) { return each.place() == place && each.has_row_for_each_object(); });
 }
 
 bool ignores_event_types(const History& history) {

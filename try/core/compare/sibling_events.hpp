@@ -13,8 +13,6 @@ Deviations sibling_repeats(const History& history, const Run& run);
 bool is_repeated_by_siblings(const History& history, const Effect& effect, const Job& job);
 // The usual places to which siblings added something that is no clear repeat.
 std::set<StorePlace> sibling_additions(const History& history);
-// Whether each row that the run added to the table stores another type of Stripe object.
-bool has_row_for_each_object(const History& history, const Run& run, const StorePlace& place);
 // Whether the unrelated event changed everything that a payment changes.
 bool ignores_event_types(const History& history);
 // Whether the rows that name no payment have changed less than the run's payments require.

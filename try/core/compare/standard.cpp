@@ -45,7 +45,8 @@ void find_vanished(const History& history, const Facts& first, const Habits& hab
     }
     for (const std::string& column : columns) {
       if (follows_delivery(history, place, column))
-        vanished.push_back({Allowance::unread, place, column, "only the first run changed it"});
+        vanished.push_back(
+            {Allowance::unread, place, column, Contrast::because("only the first run changed it")});
     }
   }
 }
@@ -77,8 +78,9 @@ Deviations Standard::uneven(const History& history) const {
   for (const Habits* const habits : {&own, &shared}) {
     for (const auto& [place, habit] : *habits) {
       for (const std::string& column : habit.unread)
-        all.push_back({Allowance::unread, place, column,
-                       "it does not change in the same way for each payment, even without faults"});
+        all.push_back(
+            {Allowance::unread, place, column,
+             Contrast::because("it does not change in the same way for each payment, even without faults")});
     }
   }
   std::erase_if(all, [&](const Deviation& each) { return is_short_lived(history, each.place); });

@@ -7,6 +7,7 @@
 
 namespace ackboard::trial {
 
+enum class PlaceRole : std::uint8_t;
 using Habits = std::map<StorePlace, Habit>;
 
 struct Standard {
@@ -18,6 +19,7 @@ struct Standard {
 
   // A cache, because each stage judges all runs again: by job, the size of the run and the deviations.
   mutable std::map<JobId, std::pair<std::size_t, Deviations>> judged;
+  mutable std::map<StorePlace, PlaceRole> roles;  // a cache of guess/rating.cpp
 
   // The tables and columns that no measure fits.
   [[nodiscard]] Deviations uneven(const History& history) const;

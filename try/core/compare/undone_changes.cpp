@@ -39,12 +39,7 @@ void restate_undone_changes(const History& history, const Run& run, Differences&
     if ((each.kind != Kind::repeated && each.kind != Kind::extra) || job == run.jobs.end() || !run.owes(*job))
       continue;
     if (const std::optional<UndoneChange> undone = undone_change(history, *job, each.place))
-      each = {Kind::different,
-              true,
-              each.place,
-              undone->column,
-              "by 0 instead of " + number_text(undone->usual),
-              1,
+      each = {Kind::different, each.place, undone->column, "by 0 instead of " + number_text(undone->usual), 1,
               each.owners};
   }
 }

@@ -5,7 +5,6 @@
 
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/times.hpp"
-#include "try/core/elements.hpp"
 #include "try/core/guess/names.hpp"
 
 namespace ackboard::trial {
@@ -27,25 +26,6 @@ bool is_present_in(const Run& run, const std::string& value) {
   return is_present_time(value, {present.begin_s, present.end_s});
 }
 
-// A first value counts only if it is an array of PostgreSQL, because any other text may be no list. A list
-// that gets the present time with each entry cannot be told from a log of deliveries.
-void add_elements(ColumnSum& sum, const std::string& before, const std::string& after, const Run& run) {
-  const auto is_present = [&](std::string_view element) {
-    const std::string text(element.substr(element.starts_with(':') ? 1 : 0));  // as in a line of JSON
-    return is_present_in(run, text) && without_ids(text, run) == text;
-  };
-  const bool is_array =
-      after.starts_with('{') && after.find("\":") == after.npos && after.find("':") == after.npos;
-  const bool may_be_list = (!before.empty() || is_array) && after.size() != kLongestStoredValue;  // not cut
-  const auto added = may_be_list ? added_elements(before, after) : std::nullopt;
-  if (!added || std::ranges::any_of(*added, is_present)) {
-    sum.is_replaced = true;
-    return;
-  }
-  for (const std::string_view element : *added) ++sum.elements[without_ids(std::string(element), run)];
-  sum.growth += static_cast<double>(added->size());
-}
-
 void add_value(ColumnSum& sum, const RowChange& row, const std::string& column, const Run& run) {
   const std::string& after = row.after.at(column);
   const std::string before = row.before.contains(column) ? row.before.at(column) : "";
@@ -53,7 +33,6 @@ void add_value(ColumnSum& sum, const RowChange& row, const std::string& column, 
   const std::optional<double> time = time_in(after, run.stores.unix_time_s), number = amount_in(after);
   if (before.empty() && !after.empty()) ++sum.filled;
   ++sum.values[value];
-  add_elements(sum, before, after, run);
   if (value != after) {
     sum.has_id = true;
   } else if (time && !(number && role_of_column(row.place, column) == ColumnRole::amount)) {
@@ -97,14 +76,11 @@ void PlaceSum::add(const PlaceSum& other, double factor) {
   has_prepared_row = has_prepared_row || other.has_prepared_row;
   for (const auto& [name, from] : other.columns) {
     ColumnSum& to = columns[name];
-    for (const auto number :
-         {&ColumnSum::filled, &ColumnSum::gain, &ColumnSum::loss, &ColumnSum::days, &ColumnSum::growth})
+    for (const auto number : {&ColumnSum::filled, &ColumnSum::gain, &ColumnSum::loss, &ColumnSum::days})
       to.*number += factor * from.*number;
-    for (const auto flag :
-         {&ColumnSum::has_text, &ColumnSum::has_time, &ColumnSum::has_id, &ColumnSum::is_replaced})
+    for (const auto flag : {&ColumnSum::has_text, &ColumnSum::has_time, &ColumnSum::has_id})
       to.*flag = to.*flag || from.*flag;
     for (const auto& [value, times] : from.values) to.values[value] += factor * times;
-    for (const auto& [element, times] : from.elements) to.elements[element] += factor * times;
   }
 }
 

@@ -15,17 +15,11 @@ struct ColumnSum {
   double days = 0;            // by which times moved, apart from those that were set to the present
   std::map<std::string, double> values;  // how many rows got each new value
   bool has_text = false, has_time = false, has_id = false;
-  std::map<std::string, double> elements;  // how often each was added to a list
-  double growth = 0;                       // the number of those elements
-  bool is_replaced = false;  // a text changed in another way, so `elements` does not describe the change
 
   [[nodiscard]] bool is_number() const { return !has_text && !has_time && !has_id; }
   [[nodiscard]] double net() const { return gain - loss; }
   [[nodiscard]] double times(const std::string& value) const {
     return values.contains(value) ? values.at(value) : 0;
-  }
-  [[nodiscard]] double times_added(const std::string& element) const {
-    return elements.contains(element) ? elements.at(element) : 0;
   }
   // Whether the row lacks the one value that these changes leave in its column.
   [[nodiscard]] bool is_missing_in(const RowValues& row, const std::string& column) const {

@@ -4,13 +4,15 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <sstream>
 
+#include "try/core/compare/fact.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/undone_changes.hpp"
+#include "try/core/guess/change_sum.hpp"
 #include "try/core/guess/evidence_lines.hpp"
 #include "try/core/guess/evidence_order.hpp"
-#include "try/core/guess/messages.hpp"
 #include "try/core/guess/operations.hpp"
+#include "try/core/guess/place_role.hpp"
 #include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
@@ -97,6 +99,14 @@ class EvidenceFinder {
     return std::ranges::any_of(row_.accepted_damage, is_there) && std::ranges::none_of(row_.damage, is_there);
   }
 
+  // It is empty if the operation is right.
+  [[nodiscard]] std::string kind_of_damage_at(const std::string& operation) const {
+    const auto found = std::ranges::find_if(row_.damage, [&](const DamagedPlace& each) {
+      return each.place == operation || each.place.starts_with(operation + ".");
+    });
+    return found == row_.damage.end() ? "" : found->kind;
+  }
+
   void show_operations() {
     std::map<std::string, std::vector<const Request*>> sent;
     for (const Request& request : job_.requests) {
@@ -111,21 +121,17 @@ class EvidenceFinder {
       row_.clues[Clue::one_attempt];
     for (auto& [operation, requests] : sent) {
       if (has_only_accepted_damage(operation)) continue;
-      const bool is_usual = std::ranges::count(history_.baseline.operations, operation) > 0;
-      const auto difference = is_usual ? compare_operation(history_, job_, operation) : std::nullopt;
-      if (!difference && !run_.reused_key && job_.can_succeed() &&
-          std::ranges::count(unexpected_operations(history_, job_), operation) == 0)
-        continue;
-      if (difference && difference->harm == Harm::duplicate_charge) {
+      const std::string kind = kind_of_damage_at(operation);
+      if (kind.empty() && !run_.reused_key && job_.can_succeed()) continue;
+      if (kind == "duplicate") {
         std::erase_if(requests, [](const Request* each) { return !each->took_effect; });
-        std::stable_sort(requests.begin(), requests.end(), [&](const Request* one, const Request* other) {
-          return !difference->values.empty() && one->terms < other->terms;
-        });
+        if (count_of(history_.fault_free().jobs.back().charges, operation) > 1)
+          std::ranges::stable_sort(requests, {}, &Request::terms);
         const auto twin = std::ranges::adjacent_find(requests, {}, &Request::terms);
         if (twin != requests.end()) requests.erase(requests.begin(), twin);
         if (requests.size() > 1) compare_keys(*requests[0], *requests[1]);
       }
-      if (difference && difference->harm == Harm::wrong_charge && had_one_attempt(requests))
+      if (kind == "wrong" && row_.harms.contains(Harm::wrong_charge) && had_one_attempt(requests))
         row_.clues[Clue::one_attempt];
       requests.resize(std::min(requests.size(), kMostRequestsShown));
       for (const Request* const request : requests) lines_.show_request(*request);
@@ -181,10 +187,10 @@ class EvidenceFinder {
   }
 
   [[nodiscard]] bool has_other_message(const Differences& differences) const {
-    const auto is_wrong = [this](const std::string& each) {
-      return !wrong_message_terms(history_, job_, each).empty();
+    const auto is_wrong = [](const DamagedPlace& each) {
+      return each.place.starts_with(kMessagePrefix) && each.kind == "wrong" && names_price(each.place);
     };
-    return std::ranges::any_of(history_.baseline.destinations, is_wrong) ||
+    return std::ranges::any_of(row_.damage, is_wrong) ||
            (!differences.empty() && differences.front().kind == Difference::Kind::different &&
             names_queue(differences.front().place.name) && names_price(differences.front().column));
   }
@@ -507,10 +513,10 @@ class EvidenceFinder {
     std::multimap<int, const RowChange*> rows;
     for (const RowChange& row : run_.stores.rows) {
       if (row.owner == job_.id && !row.after.empty())
-        rows.emplace(has_word(row.place.name, " outbox ")                                     ? 0
-                     : names_queue(row.place.name)                                            ? 1
-                     : role_in(history_, CompareRule(), row.place, {}) == PlaceRole::business ? 3
-                                                                                              : 2,
+        rows.emplace(has_word(row.place.name, " outbox ")                                 ? 0
+                     : names_queue(row.place.name)                                        ? 1
+                     : role_in(history_, CompareRule(), row.place) == PlaceRole::business ? 3
+                                                                                          : 2,
                      &row);
     }
     const std::set<StorePlace> records = possible_records();

@@ -2,7 +2,7 @@
 // which try/causes.cpp names a cause.
 #pragma once
 
-#include "try/core/guess/place_comparison.hpp"
+#include "try/core/compare/damage.hpp"
 
 namespace ackboard::trial {
 

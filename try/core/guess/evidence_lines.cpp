@@ -4,6 +4,8 @@
 #include <sstream>
 
 #include "io/text/quoted_text.hpp"
+#include "try/core/compare/runs.hpp"
+#include "try/core/guess/change_sum.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/secret_columns.hpp"
@@ -28,7 +30,6 @@ EvidenceLines::EvidenceLines(const TrialOptions& options, const History& history
 
 void EvidenceLines::show_differences(const Differences& differences) {
   for (const Difference& each : differences) {
-    if (each.is_clear != differences.front().is_clear && !each.is_clear) break;
     if (differing_.insert(each.place).second && differing_.size() <= kMostPlacesShown)
       show_difference(each, differences);
   }

@@ -1,7 +1,7 @@
 // Writes the rows and requests of a run as lines of evidence, without secrets.
 #pragma once
 
-#include "try/core/guess/place_comparison.hpp"
+#include "try/core/compare/damage.hpp"
 
 namespace ackboard::trial {
 

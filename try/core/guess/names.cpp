@@ -200,12 +200,6 @@ bool names_queue(std::string_view name) {
   return has_word(name, kQueueWords) || has_word(name, " inbox pending ");
 }
 
-bool names_domain_events(std::string_view name) {
-  return has_word(name, " event message request claim session ") &&
-         !has_word(name, " log history activity delivery stripe ") && !has_word(name, kBookkeepingWords) &&
-         !has_word(name, kMachineryWords) && !has_word(name, kRecordWords);
-}
-
 bool may_be_secret(const StorePlace& place, const std::string& column) {
   const bool is_key =
       has_word(column, " key ") &&

@@ -16,11 +16,11 @@ std::vector<std::string> words_in(std::string_view name);
 bool has_word(std::string_view name, std::string_view list);
 
 enum class PlaceRole : std::uint8_t {
-  business,     // by its name or its amounts
-  unnamed,      // nothing marks it as bookkeeping
-  doubtful,     // a log with amounts, or a name with two meanings, such as "deliveries"
-  outbox,       // each row is a message, which may be repeated but not lost
-  bookkeeping,  // ignored
+  business,  // by its name or its amounts
+  unnamed,   // nothing marks it as bookkeeping
+  doubtful,  // a log with amounts, or a name with two meanings, such as "deliveries"
+  outbox,    // each row is a message, which may be repeated but not lost
+  bookkeeping,
 };
 struct PlaceSigns {
   bool has_amounts = false;
@@ -35,9 +35,9 @@ bool names_asset(std::string_view name);    // something of value that a payment
 bool names_account(std::string_view name);  // it exists once for each customer
 bool names_price(std::string_view member);  // the amount or currency of one payment, unlike a balance
 bool names_lock(std::string_view name);
-bool names_moment(std::string_view column);       // such as created_at, in whatever format
-bool names_queue(std::string_view name);          // work for later
-bool names_domain_events(std::string_view name);  // "order_events", but not "webhook_events"
+bool names_moment(std::string_view column);  // such as created_at, in whatever format
+bool names_queue(std::string_view name);     // work for later
+
 bool may_be_secret(const StorePlace& place, const std::string& column);  // its values are never shown
 bool means_paid(std::string_view value);
 bool means_done(std::string_view value);  // the consumer has finished with the message, whatever the result

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <boost/algorithm/string/case_conv.hpp>
 
-#include "try/core/guess/lease_words.hpp"
 #include "try/core/guess/names.hpp"
 #include "try/core/guess/queue_state.hpp"
 #include "try/core/values.hpp"
@@ -21,6 +20,13 @@ std::string member_in(const RowValues& row, const std::string& name) {
       return value.substr(at + start.size(), value.find('"', at + start.size()) - at - start.size());
   }
   return "";
+}
+
+bool names_deadline(const std::string& name) {
+  return has_word(name,
+                  " until expire expiry expiration deadline next retry run after available visible due "
+                  "schedule scheduled delayed vt ") &&
+         !has_word(name, " last ");
 }
 
 }  // namespace

@@ -73,7 +73,6 @@ std::map<StorePlace, QueueState::EncodedRows> QueueState::encoded_rows_of(JobId 
     std::vector<Values> jobs{homes_.at(place).first};
     if (usual.job) jobs.push_back(*usual.job);
     EncodedRows& found = places[place];
-    found.usual_follow_ups = usual.rows.size();
     RowChanges doubtful;
     for (const RowChange& row : rows) {
       if (!is_new_row_of(row, job) || !row.before.empty() || row.place != place) continue;

@@ -65,7 +65,6 @@ class QueueState {
   // The rows of one payment in a queue with encoded payloads, to which the consumer adds jobs of its own.
   struct EncodedRows {
     RowChanges jobs, follow_ups;
-    std::size_t usual_follow_ups = 0;
   };
   // `times` says how often --enqueue ran for the payment.
   [[nodiscard]] std::map<StorePlace, EncodedRows> encoded_rows_of(JobId job, const RowChanges& rows,

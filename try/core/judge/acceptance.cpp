@@ -7,6 +7,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/runs.hpp"
+#include "try/core/guess/rating.hpp"
 #include "try/core/guess/secret_columns.hpp"
 
 namespace ackboard::trial {
@@ -16,6 +17,13 @@ bool is_listed_effect(const History& history, const std::string& name) {
   return std::ranges::any_of(history.baseline.standard->contract.effects, [&](const ContractEffect& each) {
     return boost::iequals(each.place.name, name) || boost::istarts_with(each.place.name, name + ".");
   });
+}
+
+bool names_file(const Contract& contract) {
+  const auto is_file = [](const auto& each) {
+    return each.place.name.starts_with("lines:") || each.place.name.starts_with("files:");
+  };
+  return std::ranges::any_of(contract.effects, is_file) || std::ranges::any_of(contract.accepted, is_file);
 }
 
 // An entry for a JSON column also covers its members.
@@ -94,6 +102,8 @@ bool covers(const History& history, const Acceptance& entry, const Deviation& de
     return covers(history, wider, extra);
   }
   const PlacePattern& pattern = entry.place;
+  if (deviation.kind == Allowance::assumed)
+    return entry.kinds.contains(deviation.kind) && names_place(history, pattern.text(), deviation.place.name);
   const bool is_higher_value = deviation.kind == Allowance::extra && deviation.is_new_value;
   const bool is_different = entry.kinds.contains(Allowance::different) &&
                             (deviation.kind == Allowance::different || is_higher_value);
@@ -131,9 +141,16 @@ bool is_accepted(const History& history, const Deviation& deviation) {
   };
   if (is_covered(deviation)) return true;
   if (!may_replace_row(history, deviation)) return false;
-  Deviation extra{Allowance::extra, deviation.place, "", "", deviation.row};
+  Deviation extra{Allowance::extra, deviation.place, "", {}, deviation.row};
   extra.is_unusual = true;
   return is_covered(extra) && is_covered({Allowance::missing, deviation.place});
+}
+
+bool is_damage(const History& history, const Deviation& deviation) {
+  if (is_accepted(history, deviation)) return false;
+  if (!history.has_contract) return !may_be_harmless(history, deviation);
+  // A contract that names no file was not written with them in mind.
+  return deviation.place.store != kFileStore || names_file(history.baseline.standard->contract);
 }
 
 PlacePattern entry_for(const Deviation& deviation,

@@ -4,12 +4,12 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/effects.hpp"
-#include "try/core/guess/coverage.hpp"
-#include "try/core/guess/expected_state.hpp"
-#include "try/core/guess/guessed_state.hpp"
+#include "try/core/compare/standard.hpp"
+#include "try/core/guess/first_effects.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/contract_coverage.hpp"
+#include "try/core/judge/compare_entries.hpp"
+#include "try/core/judge/coverage.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/message_effects.hpp"
 
@@ -32,16 +32,16 @@ std::string effect_error(const Effect& effect, std::uint32_t count, const Job& j
          (count > 1 ? " If these are different effects, give each its own --effect NAME=COMMAND." : "");
 }
 
-// Under a contract, the comparison reports requests that vary. Identical ones are right only if it lists
-// them.
+// The comparison asks about requests that vary. Identical ones, and payments that vary, are right only if the
+// contract says so.
 bool is_left_to_contract(const History& history, const std::string& operation) {
-  if (!history.has_contract) return false;
   const Standard& standard = *history.baseline.standard;
+  const auto names_it = [&](const auto& entry) { return entry.place.name == operation; };
+  if (std::ranges::any_of(standard.contract.effects, names_it)) return true;
+  if (!history.has_contract && is_payment_operation(operation)) return false;
   const auto habit = standard.own.find({kRequestStore, operation});
-  return habit == standard.own.end() || habit->second.unread.contains("") ||
-         std::ranges::none_of(habit->second.step.added, [](const auto& each) { return each.second > 1; }) ||
-         std::ranges::any_of(standard.contract.effects,
-                             [&](const ContractEffect& each) { return each.place.name == operation; });
+  if (habit == standard.own.end() || habit->second.unread.contains("")) return true;
+  return std::ranges::none_of(habit->second.step.added, [](const auto& each) { return each.second > 1; });
 }
 
 // Different operations at one path are legal, such as transfers to two sellers. Identical ones are not.
@@ -77,13 +77,13 @@ bool has_effect(const TrialOptions& options, const History& history, const Job& 
   if (!given_contract(options).effects.empty()) return true;  // their absence is a failure
   // The reason why a store cannot be read is known at the end of the run.
   return !job.charges.empty() || job.mails > 0 || !job.messages.empty() ||
-         changes_business_data(options, history, {job.id, 0}) || job.seen.contains(MomentKind::committed) ||
+         !changed_places(history, {job.id, 0}).empty() || job.seen.contains(MomentKind::committed) ||
          job.seen.contains(MomentKind::written) || job.seen.contains(MomentKind::called);
 }
 
 bool awaits_effect(const TrialOptions& options, const History& history, const Job& job) {
   const Contract contract = given_contract(options);
-  if (contract.effects.empty()) return seems_unfinished(options, history, job);
+  if (contract.effects.empty()) return seems_unfinished(history, job);
   // The handler of an exercise has done its work unless it stored the job for a relay. A timer
   // shows in the watch after the run.
   if (!options.setting("exercise").empty() && !job.seen.contains(MomentKind::written) &&
@@ -95,14 +95,10 @@ bool awaits_effect(const TrialOptions& options, const History& history, const Jo
 }
 
 std::string nothing_to_compare(const History& history) {
-  std::set<std::string> changed;
-  for (const RowChange& row : history.fault_free().stores.rows) changed.insert(row.place.name);
-  const std::string of_payment = likely_inbox(history);
   std::string text =
       "there is nothing to count: your consumer sent no write to PAYMENTS_URL or to a host of --mock, "
-      "published no message, and "
-      "changed no "
-      "business data in SQLite or behind --database, --emulator or a --proxy for Redis.";
+      "published no message, and changed nothing in SQLite or behind --database, --emulator or a --proxy for "
+      "Redis.";
   std::vector<std::string> of_first;
   for (const auto& each : history.fault_free().jobs.front().charges) {
     if (!history.fault_free().jobs.back().charges.contains(each.first)) of_first.push_back(each.first);
@@ -110,44 +106,32 @@ std::string nothing_to_compare(const History& history) {
   if (!of_first.empty())
     text = "there is nothing to count: only the first payment sent " + listed(of_first) +
            ", and the others had no effect of their own.";
-  if (!changed.empty())
-    text +=
-        " Ackboard ignored its changes in " + listed({changed.begin(), changed.end()}) + " as bookkeeping. " +
-        (of_payment.empty() ? "To compare a table, add --compare NAME."
-                            : "If storing the message is its work, add --compare \"" + of_payment + "\".");
   for (const auto& [place, reason] : history.stores.unread)
-    text += " Ackboard could not read " + place_text(place) + " (" + reason + ").";
+    text += " Ackboard could not read " + (place.name.empty() ? "" : place.name + " in ") + place.store +
+            " (" + reason + ").";
   return text +
          " For any other store, add an --effects command that prints a payment ID and a count on each line.";
 }
 
 bool needs_fault_free_run(const History& history) {
-  if (history.has_contract)
-    return history.fault_free_runs == 1 ||
-           (history.fault_free_runs == 2 && !history.baseline.standard->uneven(history).empty());
-  if (history.fault_free_runs == 1) return !history.fault_free().stores.rows.empty();
-  return history.fault_free_runs == 2 && history.baseline.stores->has_uneven_changes;
+  return history.fault_free_runs == 1 ||
+         (history.fault_free_runs == 2 && !history.baseline.standard->uneven(history).empty());
 }
 
 Baseline baseline_of(const TrialOptions& options, const History& history) {
   const Run& fault_free = history.fault_free();
-  ExpectedState stores = expected_state_of(options, history);
-  Baseline baseline{operations_of(fault_free, stores.rule),
+  const std::shared_ptr<const Standard> standard = standard_of(options, history);
+  Baseline baseline{operations_of(fault_free, standard->rule),
                     {},
                     effects_of(options, fault_free),
-                    !effect_commands(options).empty() || stores.compares_anything(),
-                    fault_free.jobs.back().sights};
+                    !effect_commands(options).empty() || compares_stores(*standard),
+                    fault_free.jobs.back().sights,
+                    standard};
   for (const auto& sent : fault_free.jobs.front().messages) {
     if (std::ranges::all_of(fault_free.jobs,
                             [&](const Job& job) { return job.messages.contains(sent.first); }))
       baseline.destinations.push_back(sent.first);
   }
-  stores.has_other_effects =
-      !baseline.operations.empty() || !baseline.destinations.empty() || !baseline.effects.empty();
-  baseline.stores = std::make_shared<const ExpectedState>(std::move(stores));
-  baseline.standard = standard_of(options, history);
-  if (history.has_contract)
-    baseline.counts_rows = !effect_commands(options).empty() || compares_stores(*baseline.standard);
   return baseline;
 }
 

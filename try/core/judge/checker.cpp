@@ -7,10 +7,11 @@
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/sequence.hpp"
-#include "try/core/guess/coverage.hpp"
+#include "try/core/compare/standard.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/judge/acceptance.hpp"
-#include "try/core/judge/contract_coverage.hpp"
+#include "try/core/judge/compare_entries.hpp"
+#include "try/core/judge/coverage.hpp"
 #include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/fault_families.hpp"
 #include "try/core/judge/findings.hpp"
@@ -51,9 +52,16 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   row.horizon = run.horizon;
   row.was_refused = run.reused_key;
   row.was_overtaken = run.pace == Pace::overtaken;
-  const Differences differences = judge_end_state(history, run, row);
-  judge_progress(history, run, source, row);
-  compare_with_control(history, run, row);
+  EndState state = judge_end_state(history, run, accepted_damage);
+  const RunFinding progress = judge_progress(history, run, source, state.finding);
+  report_finding(worst_of({doubted(progress, excuse_of_control(history, run, progress)),
+                           check_second_payment(history, run)}),
+                 row);
+  row.damage = std::move(state.damage);
+  row.extents = std::move(state.extents);
+  row.lacks_only_messages = state.lacks_only_messages;
+  row.is_acceptable = state.is_acceptable;
+  row.differs_only_in_dates = state.differs_only_in_dates;
   row.was_redelivered = std::ranges::any_of(run.jobs, [&](const Job& job) {
     if (run.has_sequence() && !source_has(options, SourceProperty::hides_deliveries))
       return count_of(job.seen, MomentKind::delivered) > run.waves.size();
@@ -62,9 +70,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
     return job.attempts > messages * history.fault_free().jobs.back().attempts &&
            (row.broken_jobs.empty() || std::ranges::count(row.broken_jobs, job.number) > 0);
   });
-  judge_open_questions(options, history, run, differences, row);
-  if (row.outcome != Outcome::holds || !differences.empty())
-    add_evidence(options, history, run, differences, row);
+  if (row.outcome != Outcome::holds) add_evidence(options, history, run, state.differences, row);
   add_refusal_clues(options, history, run, row);
   if (row.outcome == Outcome::lost && run.outage.errors > 1 && !run.is_stuck &&
       !exhausted_retries(run).empty())
@@ -253,18 +259,21 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   answer.wrong_effect_cause = answer.wrong_effects.empty() ? "" : cause_of_wrong_effects(history);
   if (history.baseline.standard) answer.effects = observed_effects(history);
   if (!history.is_counted) return answer;
-  std::vector<const Run*> questioned = unconfirmed_runs(options, history, answer);
+  QuestionedRuns questioned{unconfirmed_runs(options, history, answer), {}};
   std::vector<TrialRow> results;
   for (const Run& run : finished_runs(history)) {
     std::optional<TrialRow> judged = row_of(options, history, run);
     if (!judged && !answer.is_one_fault) doubt_unjudged_run(run, answer);
     if (answer.is_one_fault) doubt_fault_at_start(history, run, answer);
-    // Without a contract, the differences of an omitted run are stated as guesses.
+    // In a burst whose requests name no payment, late work is not awaited, and may look like a loss.
     const bool is_comparable =
-        run.is_serial() ? run.account && run.is_reference() && !run.is_stuck && !answer.is_one_fault
-                        : history.traits.charges_name_jobs;
-    if (judged ? !judged->is_known && !judged->has_known_damage : !history.has_contract && is_comparable)
-      questioned.push_back(&run);
+        !run.has_other_types() && (run.is_serial() || history.traits.charges_name_jobs);
+    if (history.has_contract ? judged && !judged->is_known : judged || is_comparable) {
+      questioned.reported.push_back(&run);
+    } else if (judged || is_comparable ||
+               (!run.has_other_types() && !run.is_stuck && !may_have_relay(history))) {
+      questioned.others.push_back(&run);
+    }
     if (!judged) continue;
     TrialRow& row = *judged;
     results.push_back(row);
@@ -292,12 +301,13 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   describe_lost_clock(options, history, answer);
   answer.recovery = recovery_sentences(history, *answer.source);
   describe_outages(history, answer);
-  (history.has_contract ? add_contract_coverage : add_coverage)(options, history, answer);
+  if (history.baseline.standard) {
+    add_coverage(options, history, answer);
+    check_compare_entries(history, answer);
+    add_questions(options, history, questioned, answer);
+  }
   if (!history.stores.queue_places.empty())
     answer.ignored.push_back("the queue's own state: " + boost::join(history.stores.queue_places, ", "));
-  if (history.has_contract) check_compare_entries(history, answer);
-  if (history.baseline.standard && (history.has_contract || std::ranges::none_of(results, is_new_failure)))
-    add_questions(options, history, questioned, answer);
   compare_with_known(options, history, results, answer);
   return answer;
 }

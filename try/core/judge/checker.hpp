@@ -24,7 +24,7 @@ bool is_stalled_fresh_payment(const History& history, const Job& job);
 bool accepts_account(const History& history, const Run& related);
 bool has_late_rows(const History& history, const Run& run);
 // These three serve while the trial runs. They ignore rows unless those come late, because counting is slow.
-std::set<std::string> missing_effects(const History& history, const Job& job);
+MissedEffects missing_effects(const History& history, const Job& job);
 bool has_wrong_effects(const History& history, const Run& run);
 bool has_failure(const History& history);
 

@@ -105,10 +105,6 @@ void add_mail_places(const History& history, const Job& job, Harm harm, std::set
   };
   // A missing mail may have come after the wait for it had ended.
   if (!add(harm, false) && !add(harm, true)) places.insert({Stake::mail, "mail", kind_of_harm(harm)});
-  // Without a contract, only the number of mails is judged, so one harm can hide the other.
-  if (history.has_contract) return;
-  if (harm == Harm::duplicate_mail && history.runs[job.run].owes(job)) add(Harm::missing_mail, false);
-  if (harm == Harm::missing_mail && repeats_mail_avoidably(history, job)) add(Harm::duplicate_mail, false);
 }
 
 std::size_t effects_sent_to(const History& history, const Job& job, const std::string& place) {
@@ -138,9 +134,8 @@ std::uint32_t usual_effects(const History& history, const std::function<std::siz
 }  // namespace
 
 std::string kind_of_doubt(Doubt doubt) {
-  constexpr std::array kKinds{"not injected",       "put off",    "still waiting",
-                              "unexpected request", "ignored",    "unclear",
-                              "may have expired",   "slow start", "drift"};
+  constexpr std::array kKinds{"not injected",     "put off",    "still waiting", "ignored",
+                              "may have expired", "slow start", "drift"};
   return kKinds.at(static_cast<std::size_t>(doubt));
 }
 
@@ -148,8 +143,6 @@ std::set<DamagedPlace> damaged_places(const History& history, const Run& run, co
                                       const Differences& differences) {
   std::set<DamagedPlace> places;
   for (const Damage& each : damages) {
-    for (const std::string& place : each.late_places)
-      places.insert({Stake::effect, place, kind_of_harm(Harm::missing_effect)});
     if (each.harm == Harm::missing_mail || each.harm == Harm::duplicate_mail) {
       for (const std::uint32_t job : each.jobs)
         add_mail_places(history, run.jobs.at(job - 1), each.harm, places);
@@ -160,7 +153,6 @@ std::set<DamagedPlace> damaged_places(const History& history, const Run& run, co
     }
   }
   for (const Difference& each : differences) {
-    if (!each.is_clear) continue;
     const Harm harm = harm_of(each, run);
     places.insert({harm == Harm::unpaid_effect ? Stake::money : Stake::effect,
                    each.name() + (each.selector.empty() ? "" : "[" + each.selector + "]"),
@@ -227,9 +219,7 @@ void complete_damage(const Run& run, const SourceKind& source, TrialRow& row) {
     const std::string place =
         has_missed_point ? "fault " + std::string(point_of(run.faults.front().moment.kind, source).name)
                          : "result";
-    const std::string kind = kind_of_doubt(row.doubt);
-    if (row.doubt != Doubt::unclear || std::ranges::count(row.open_places, kind, &DamagedPlace::kind) == 0)
-      row.open_places.insert({Stake::effect, place, kind});
+    row.open_places.insert({Stake::effect, place, kind_of_doubt(row.doubt)});
   }
   if (is_break(row.outcome) && row.damage.empty()) row.damage.insert({Stake::effect, "result", "wrong"});
 }

@@ -5,13 +5,14 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/effects.hpp"
+#include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/sibling_events.hpp"
-#include "try/core/guess/guessed_state.hpp"
+#include "try/core/compare/standard.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/dates.hpp"
+#include "try/core/judge/end_state.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/refusals.hpp"
 #include "try/core/judge/sequence_state.hpp"
@@ -88,13 +89,6 @@ Damage unpaid_damage(const Effect& effect) {
           1};
 }
 
-std::unique_ptr<EndState> end_state_of(const History& history, const Run& run) {
-  if (run.has_sequence()) return sequence_state(history, run);
-  auto state = history.has_contract && history.baseline.standard ? contract_state(history, run)
-                                                                 : guessed_state(history, run);
-  return run.has_other_types() ? sibling_state(history, run, std::move(state)) : std::move(state);
-}
-
 std::string damage_text(const Damage& damage) {
   if (!damage.values.empty()) return damage.verb + " (" + damage.values + ")";
   if (damage.is_duplicate()) return damage.verb + " " + times_text(damage.count);
@@ -103,57 +97,61 @@ std::string damage_text(const Damage& damage) {
 }
 
 // Writes "payments 1 and 3 charged twice, payment 2 never counted", and the same as data.
-void describe(const std::vector<Damage>& damages, bool is_serial, TrialRow& row) {
+RunFinding finding_of(const Damages& damages, bool is_serial) {
+  RunFinding finding;
   std::set<std::uint32_t> jobs;
   std::set<std::string> further;
   for (std::size_t i = 0; i < damages.size(); ++i) {
     const bool has_same_jobs = i > 0 && damages[i - 1].jobs == damages[i].jobs;
     const std::string subject = damages[i].jobs.empty() ? "" : payments_text(damages[i].jobs) + " ";
-    row.found += has_same_jobs ? " and " : (i > 0 ? ", " : "") + subject;
+    finding.found += has_same_jobs ? " and " : (i > 0 ? ", " : "") + subject;
     constexpr std::string_view kDeclined = "declined, but ";
     const std::string text = damage_text(damages[i]);
     const bool repeats_start =
         has_same_jobs && text.starts_with(kDeclined) && damages[i - 1].verb.starts_with(kDeclined);
-    row.found += text.substr(repeats_start ? kDeclined.size() : 0);
-    row.harms.insert(damages[i].harm);
+    finding.found += text.substr(repeats_start ? kDeclined.size() : 0);
+    finding.harms.insert(damages[i].harm);
     jobs.insert(damages[i].jobs.begin(), damages[i].jobs.end());
     further.insert(damages[i].further_places.begin(), damages[i].further_places.end());
   }
-  if (further.size() == 1) row.found += "; " + *further.begin() + " differs too";
-  if (further.size() > 1) row.found += "; " + std::to_string(further.size()) + " more tables or keys differ";
-  row.broken_jobs.assign(jobs.begin(), jobs.end());
-  row.lacks_only_messages = std::ranges::all_of(row.harms, [](Harm harm) {
-    return harm == Harm::missing_message || harm == Harm::missing_mail || harm == Harm::duplicate_mail;
-  });
+  if (further.size() == 1) finding.found += "; " + *further.begin() + " differs too";
+  if (further.size() > 1)
+    finding.found += "; " + std::to_string(further.size()) + " more tables or keys differ";
+  finding.jobs.assign(jobs.begin(), jobs.end());
   const Damage& worst = *std::ranges::max_element(damages, {}, &Damage::is_duplicate);
-  row.outcome = worst.is_duplicate() ? Outcome::twice : Outcome::lost;
-  if (is_serial) return;
+  finding.outcome = worst.is_duplicate() ? Outcome::twice : Outcome::lost;
+  if (is_serial) return finding;
   // Chance decides which payments a concurrent run hits, and how often. Omitting both keeps it reproducible.
-  row.found = "payments are " + (worst.is_duplicate() ? worst.verb + " more than once" : damage_text(worst));
-  if (!worst.values.empty()) row.found = (worst.jobs.empty() ? "" : "payments are ") + worst.verb;
-  row.harms = {worst.harm};
+  finding.found =
+      "payments are " + (worst.is_duplicate() ? worst.verb + " more than once" : damage_text(worst));
+  if (!worst.values.empty()) finding.found = (worst.jobs.empty() ? "" : "payments are ") + worst.verb;
+  finding.harms = {worst.harm};
+  return finding;
 }
 
-void mark_inconclusive(TrialRow& row, Doubt doubt, std::string found) {
-  row.outcome = Outcome::inconclusive;
-  row.doubt = doubt;
-  row.found = std::move(found);
+bool are_only_dates(const Damages& damages, const Run& run) {
+  return std::ranges::all_of(damages, [&](const Damage& each) {
+    return each.harm != Harm::wrong_state || differs_in_date(each.values, run.stores.unix_time_s);
+  });
 }
 
-bool are_only_dates(const Damages& damages, const Differences& differences, const Run& run) {
-  const auto is_date = [&](const auto& each) { return differs_in_date(each.values, run.stores.unix_time_s); };
-  return std::ranges::all_of(
-             damages, [&](const Damage& each) { return each.harm != Harm::wrong_state || is_date(each); }) &&
-         std::ranges::all_of(differences,
-                             [&](const Difference& each) { return !each.is_clear || is_date(each); });
+// Returns the effects of --effect and --state that the declined job has, and must not have.
+std::vector<const Effect*> named_effects_of_decline(const History& history, const Run& run, const Job& job) {
+  if (run.has_other_types() || run.has_sequence()) return {};
+  const bool may_record_failure = std::ranges::any_of(deviations_of(history, job), [](const Deviation& each) {
+    return !is_sent(each.place) && !each.is_copy;
+  });
+  return unpaid_effects(history, run, job, may_record_failure);
 }
 
 // Returns whether an effect of --effect or --state is wrong.
-bool judge_outside_stores(const History& history, const Run& run, EndState& state, Damages& damages) {
+bool judge_outside_stores(const History& history, const Run& run, const Deviations& damaging,
+                          Damages& damages) {
   bool has_named_damage = false;
   for (const Job& job : run.jobs) {
     if (job.role == JobRole::declined && run.has_hit()) {
-      for (const Effect* const effect : state.judge_decline(job, damages)) {
+      add_sent_damage(history, damaging, job, damages);
+      for (const Effect* const effect : named_effects_of_decline(history, run, job)) {
         add_damage(damages, unpaid_damage(*effect).at(effect->title()), &job);
         has_named_damage = true;
       }
@@ -162,7 +160,7 @@ bool judge_outside_stores(const History& history, const Run& run, EndState& stat
         !late.empty())
       add_damage(damages, Damage{Harm::unpaid_effect, "refused, but " + late, 1}.at("refused payment"), &job);
     if (!run.has_sent(job) || !job.can_succeed()) continue;
-    state.judge_sends(job, damages);
+    add_sent_damage(history, damaging, job, damages);
     if (run.has_sequence()) return judge_commands_in_sequence(history, run, damages);
     for (const Effect& effect : history.baseline.effects)
       has_named_damage = judge_named_effect(history, effect, job, damages) || has_named_damage;
@@ -193,64 +191,50 @@ bool has_common_row(const Run& related, JobId owner) {
   return std::ranges::any_of(added, [](const auto& each) { return each.second == 1; });
 }
 
-// A known failure must not hide these, so a run that fails has them too.
-void add_open_places(const TrialOptions& options, const History& history, const Run& run,
-                     const Differences& differences, TrialRow& row) {
-  Differences unclear = differences;
-  std::erase_if(unclear,
-                [&](const Difference& each) { return each.is_clear || !effect_commands(options).empty(); });
-  for (const std::string& name : unclear_names(history, unclear))
-    row.open_places.insert({Stake::effect, name, kind_of_doubt(Doubt::unclear)});
-  if (history.has_contract || run.has_sequence() || unclear_request(history, run).empty()) return;
-  for (const Job& job : run.jobs) {
-    for (const std::string& operation : unexpected_operations(history, job)) {
-      if (job.can_succeed())
-        row.open_places.insert({Stake::effect, operation, kind_of_doubt(Doubt::other_call)});
-    }
-  }
-}
-
 }  // namespace
 
 std::string state_text(const std::string& name, const Job& job) {
   return job.states.contains(name) ? '"' + job.states.at(name) + '"' : "nothing";
 }
 
-Differences judge_end_state(const History& history, const Run& run, TrialRow& row) {
-  const std::unique_ptr<EndState> state = end_state_of(history, run);
-  Damages damages;
-  const bool has_named_damage = judge_outside_stores(history, run, *state, damages);
+EndState judge_end_state(const History& history, const Run& run, const std::set<DamagedPlace>& known) {
+  const Deviations damaging = damaging_deviations(history, run);
+  Damages damages, unsaid;  // the user's own names describe the damage best
+  const bool has_named_damage = judge_outside_stores(history, run, damaging, damages);
   const bool has_lost_notification = judge_notifications(history, run, damages);
-  const Damages outside_stores = damages;
-  Damages unsaid;  // the user's own names describe the damage best
-  Differences differences = state->judge_stores(has_named_damage ? unsaid : damages);
-  if (!row.accepted_damage.empty()) leave_out_damage(history, run, row.accepted_damage, damages, differences);
-  if (!damages.empty()) describe(damages, run.is_serial(), row);
-  row.damage = damaged_places(history, run, damages, differences);
-  row.damage.merge(damaged_places(history, run, unsaid, {}));
-  row.extents = extents_of(history, run, damages, differences);
-  row.is_acceptable = history.has_contract && !damages.empty() && !has_named_damage && !run.is_stuck &&
-                      !has_lost_notification;
-  // The comparison under a contract has already allowed for dates.
-  if (run.is_next_day && (!history.has_contract || (has_named_damage && differences.empty())))
-    row.differs_only_in_dates =
-        row.harms.contains(Harm::wrong_state) && are_only_dates(outside_stores, differences, run);
-  return differences;
+  EndState state{store_differences(history, run, damaging)};
+  // The comparison itself has already allowed for dates.
+  const bool has_only_dates =
+      run.is_next_day && has_named_damage && state.differences.empty() && are_only_dates(damages, run);
+  add_store_damage(has_named_damage ? unsaid : damages, state.differences, run);
+  add_prevented_effects(history, run, has_named_damage ? unsaid : damages);
+  if (!known.empty()) leave_out_damage(history, run, known, damages, state.differences);
+  if (damages.empty()) return state;
+  state.finding = finding_of(damages, run.is_serial());
+  state.damage = damaged_places(history, run, damages, state.differences);
+  state.damage.merge(damaged_places(history, run, unsaid, {}));
+  state.extents = extents_of(history, run, damages, state.differences);
+  state.lacks_only_messages = std::ranges::all_of(damages, [](const Damage& each) {
+    return each.harm == Harm::missing_message || each.harm == Harm::missing_mail ||
+           each.harm == Harm::duplicate_mail;
+  });
+  state.is_acceptable = !has_named_damage && !run.is_stuck && !has_lost_notification;
+  state.differs_only_in_dates = has_only_dates && state.finding.harms.contains(Harm::wrong_state);
+  return state;
 }
 
 std::set<std::string> only_wrong_values(const History& history, const Run& run) {
   if (run.is_stuck || run.is_blocked) return {};
-  const std::unique_ptr<EndState> state = end_state_of(history, run);
+  const Deviations damaging = damaging_deviations(history, run);
   Damages damages;
-  judge_outside_stores(history, run, *state, damages);
+  judge_outside_stores(history, run, damaging, damages);
   judge_notifications(history, run, damages);
   std::set<std::string> names;
   for (const Damage& each : damages) {
     if (each.harm != Harm::wrong_state && each.harm != Harm::wrong_charge) return {};
     names.insert(each.verb);
   }
-  for (const Difference& each : state->judge_stores(damages)) {
-    if (!each.is_clear) continue;
+  for (const Difference& each : store_differences(history, run, damaging)) {
     if (!is_wrong_value(each, run)) return {};
     names.insert(each.name());
   }
@@ -267,38 +251,29 @@ const Run* control_of(const History& history, const Run& run) {
   return control;
 }
 
-void compare_with_control(const History& history, const Run& run, TrialRow& row) {
+std::optional<Excuse> excuse_of_control(const History& history, const Run& run, const RunFinding& finding) {
   const Run* const control =
-      is_break(row.outcome) && !run.has_sequence() ? control_of(history, run) : nullptr;
-  if (control == nullptr) return;
+      is_break(finding.outcome) && !run.has_sequence() ? control_of(history, run) : nullptr;
+  if (control == nullptr) return std::nullopt;
   const std::set<std::string> drifting = only_wrong_values(history, *control);
-  if (drifting.empty()) return;
-  const std::set<std::string> wrong = only_wrong_values(history, run);
-  if (!wrong.empty() && std::ranges::includes(drifting, wrong))
-    mark_inconclusive(row, Doubt::drift, row.found + ", as in a later run without faults");
+  const std::set<std::string> wrong = drifting.empty() ? drifting : only_wrong_values(history, run);
+  if (wrong.empty() || !std::ranges::includes(drifting, wrong)) return std::nullopt;
+  return Excuse{Doubt::drift, finding.found + ", as in a later run without faults"};
 }
 
-void judge_open_questions(const TrialOptions& options, const History& history, const Run& run,
-                          const Differences& differences, TrialRow& row) {
-  if (!run.faults.empty() && kind_of(run.faults.front().action).needs_clear_harm) return;
-  add_open_places(options, history, run, differences, row);
-  if (row.outcome != Outcome::holds) return;
-  if (const std::string request =
-          history.has_contract || run.has_sequence() ? "" : unclear_request(history, run);
-      !request.empty())
-    return mark_inconclusive(row, Doubt::other_call, request);
-  if (run.account && run.is_reference() && ignores_second_payment(history, run))
-    return mark_inconclusive(row, Doubt::ignored, "payment 2 changed nothing for its customer");
-  row.unclear = unclear_names(history, differences);
-  if (!row.unclear.empty() && effect_commands(options).empty())
-    mark_inconclusive(row, Doubt::unclear, listed(row.unclear) + " differed from the run without faults");
+RunFinding check_second_payment(const History& history, const Run& run) {
+  if (!run.account || !run.is_reference() || !ignores_second_payment(history, run)) return {};
+  return doubted({}, Excuse{Doubt::ignored, "payment 2 changed nothing for its customer"});
 }
 
-std::set<std::string> missing_effects(const History& history, const Job& job) {
+// A sibling may rightly change what the first event wrote. The first job also stands for the shared rows.
+MissedEffects missing_effects(const History& history, const Job& job) {
   const Run& run = history.runs[job.run];
   if (!run.owes(job)) return {};
   const bool knows_rows = has_late_rows(history, run);
-  std::set<std::string> missing = end_state_of(history, run)->awaited(job, knows_rows);
+  const bool has_sibling = run.has_other_types() && job.number == 1 && run.has_hit() &&
+                           !(knows_rows && lacks_shared_change(history, run));
+  MissedEffects missing = has_sibling ? MissedEffects() : awaited_changes(history, job, knows_rows);
   if (run.has_sequence()) return missing;
   missing.merge(awaited_notifications(history, job));
   for (const Effect& effect : history.baseline.effects) {
@@ -311,19 +286,24 @@ std::set<std::string> missing_effects(const History& history, const Job& job) {
 }
 
 bool has_wrong_effects(const History& history, const Run& run) {
-  const std::unique_ptr<EndState> state = end_state_of(history, run);
-  return !history.is_review && std::ranges::any_of(run.jobs, [&](const Job& job) {
-    return !job.missed.empty() || !missing_effects(history, job).empty() ||
-           (job.can_succeed() && state->has_wrong_request(job));
-  });
+  const auto lacks_effect = [&](const Job& job) {
+    return !job.missed.empty() || !missing_effects(history, job).empty();
+  };
+  const auto is_wrong_request = [&](const Deviation& each) {
+    return each.place.store == kRequestStore ? each.kind != Allowance::declined
+                                             : run.has_other_types() && is_sent(each.place);
+  };
+  return !history.is_review && (std::ranges::any_of(run.jobs, lacks_effect) ||
+                                std::ranges::any_of(damaging_deviations(history, run), is_wrong_request));
 }
 
 bool accepts_account(const History& history, const Run& related) {
-  const std::unique_ptr<EndState> state = end_state_of(history, related);
+  const Standard& standard = *history.baseline.standard;
   const Owners owners{0, related.jobs.front().id, related.jobs.front().account};
   return accepts_account(history, related,
                          std::ranges::any_of(related.stores.rows, [&](const RowChange& row) {
-                           return owners.contains(row.owner) && state->compares(row.place, row.owner == 0);
+                           return owners.contains(row.owner) &&
+                                  (row.owner == 0 ? standard.shared : standard.own).contains(row.place);
                          }));
 }
 

@@ -3,15 +3,22 @@
 #pragma once
 
 #include "try/core/compare/damage.hpp"
+#include "try/core/judge/finding.hpp"
 
 namespace ackboard::trial {
 
-// Sets the outcome and the harms if something is wrong. Returns the differences in the stores, clear ones
-// first.
-Differences judge_end_state(const History& history, const Run& run, TrialRow& row);
-// Makes a run that has passed so far inconclusive, if it did something that cannot be judged.
-void judge_open_questions(const TrialOptions& options, const History& history, const Run& run,
-                          const Differences& differences, TrialRow& row);
+// The members after `finding` are those of TrialRow.
+struct EndState {
+  Differences differences;  // in the stores
+  RunFinding finding{};
+  std::set<DamagedPlace> damage{};
+  std::map<DamagedPlace, Extent> extents{};
+  bool lacks_only_messages = false, is_acceptable = false, differs_only_in_dates = false;
+};
+
+// Leaves out the `known` damage.
+EndState judge_end_state(const History& history, const Run& run, const std::set<DamagedPlace>& known = {});
+RunFinding check_second_payment(const History& history, const Run& run);
 
 std::string state_text(const std::string& name, const Job& job);
 
@@ -19,8 +26,8 @@ std::string state_text(const std::string& name, const Job& job);
 std::set<std::string> only_wrong_values(const History& history, const Run& run);
 // The first control run after this one, or else the last one before it. It may be null.
 const Run* control_of(const History& history, const Run& run);
-// Makes a failure inconclusive if its values are also wrong without a fault.
-void compare_with_control(const History& history, const Run& run, TrialRow& row);
+// A failure is inconclusive if its values are also wrong without a fault.
+std::optional<Excuse> excuse_of_control(const History& history, const Run& run, const RunFinding& finding);
 
 // Says so if the related payments changed no common row, because their races then show nothing.
 void note_unshared_account(const History& history, TrialAnswer& answer);

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <boost/algorithm/string/case_conv.hpp>
 
-#include "try/core/guess/expected_state.hpp"
-#include "try/core/guess/lease_words.hpp"
+#include "try/core/compare/run_clock.hpp"
+#include "try/core/compare/runs.hpp"
+#include "try/core/guess/change_sum.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/scheduled_work.hpp"
 
@@ -79,10 +80,9 @@ bool lacks_charge_of_handler(const History& history, const Job& job) {
 }
 
 // A lease that made the handler skip a redelivery is the bug, and no excuse.
-bool is_for_relay(const History& history, const Job& job, const RowChange& row) {
+bool is_for_relay(const History& history, const Job& job) {
   const bool polls = history.traits.looks_up_work, works_late = works_after_ack(history);
   if (job.attempts <= 1 || (polls && works_late)) return true;
-  if (!history.has_contract) return names_work_of_relay(row.place);
   return polls || (works_late && !lacks_charge_of_handler(history, job));
 }
 
@@ -112,12 +112,10 @@ bool has_usual_shared_rows(const History& history, const Run& run) {
 }
 
 // `usual` and `other` are two payments without faults.
-bool ends_alike(const History& history, const PlaceSum& found, const PlaceSum& usual, const PlaceSum& other) {
+bool ends_alike(const PlaceSum& found, const PlaceSum& usual, const PlaceSum& other) {
   const auto is_alike = [&](const auto& each) {
     const ColumnSum &column = found.column(each.first), &right = usual.column(each.first);
-    if (history.has_contract ? may_be_trace_of_retry(column, right)
-                             : names_trace_of_retry(each.first, column))
-      return true;
+    if (may_be_trace_of_retry(column, right)) return true;
     return is_same_number(column.filled, right.filled) && is_same_shift(column.days, right.days, 1) &&
            (right.has_time || right.values != other.column(each.first).values ||
             column.values == right.values);
@@ -144,12 +142,10 @@ std::optional<bool> leaves_expiring_state(const History& history, const Run& run
       return !each.is_settled && (row.owner == each.id || row.owner == each.account);
     });
     if (job == run.jobs.end()) continue;
-    const std::optional<bool> is_lease =
-        history.has_contract
-            ? !lease_in(history, row, clock_of(history, run)).empty() || may_start_lease(history, *job, row)
-            : guess_expiry(history, *job, row);
-    if (is_lease.value_or(false)) return true;
-    if (is_lease.has_value() && row.owner != 0) expires = false;
+    if (row.place.store == kFileStore) return std::nullopt;  // its contents may be a lease
+    if (!lease_in(history, row, clock_of(history, run)).empty() || may_start_lease(history, *job, row))
+      return true;
+    if (row.owner != 0) expires = false;
   }
   // The lease may be in a store that Ackboard cannot read.
   return history.stores.unread.empty() && history.traits.other_servers.empty() ? expires : std::nullopt;
@@ -160,10 +156,8 @@ std::string relay_delay(const History& history, const Job& job) {
   const Run& run = history.runs.at(job.run);
   const RunClock clock = clock_of(history, run);
   for (const RowChange& row : run.stores.rows) {
-    if (row.owner != job.id || !is_for_relay(history, job, row)) continue;
-    std::string delay = !history.has_contract             ? guess_delay(history, row, clock)
-                        : lacks_final_value(history, row) ? lease_in(history, row, clock)
-                                                          : "";
+    if (row.owner != job.id || !is_for_relay(history, job)) continue;
+    std::string delay = lacks_final_value(history, row) ? lease_in(history, row, clock) : "";
     if (!delay.empty()) return delay;
   }
   return "";
@@ -216,14 +210,11 @@ bool has_finished_rows(const History& history, const Run& run) {
   const Run& first = history.fault_free();
   const ChangeSum usual = sum_of_changes(first, {first.jobs.front().id}),
                   other = sum_of_changes(first, {first.jobs.back().id});
-  if (usual.empty() || !history.stores.unread.empty() ||
-      !(history.has_contract ? has_usual_shared_rows(history, run) : shares_only_business_rows(history)))
-    return false;
+  if (usual.empty() || !history.stores.unread.empty() || !has_usual_shared_rows(history, run)) return false;
   return std::ranges::all_of(run.jobs, [&](const Job& job) {
     const ChangeSum found = sum_of_changes(run, {job.id});
     const auto is_alike = [&](const auto& each) {
-      return ends_alike(history, sum_at(found, each.first), sum_at(usual, each.first),
-                        sum_at(other, each.first));
+      return ends_alike(sum_at(found, each.first), sum_at(usual, each.first), sum_at(other, each.first));
     };
     return !run.owes(job) || (ends_with_commit(job) && std::ranges::all_of(found, is_alike) &&
                               std::ranges::all_of(usual, is_alike));

@@ -1,5 +1,5 @@
 // Finds leases and retry delays in the stores. While one may be running, an unfinished payment is not lost.
-// With a contract, no name of a table, column, key or status has a meaning here.
+// No name of a table, column, key or status has a meaning here.
 //
 // A time 360 days or more ahead means never. try/core/guess/queue_due_times.cpp finds when a queued job is
 // due.

@@ -50,11 +50,11 @@ std::vector<ObservedEffect> notification_effects(const History& history) {
   return effects;
 }
 
-std::set<std::string> awaited_notifications(const History& history, const Job& job) {
-  std::set<std::string> effects;
+MissedEffects awaited_notifications(const History& history, const Job& job) {
+  MissedEffects effects;
   for (const auto& [channel, count] : usual_notifications(history)) {
     if (is_listed_channel(history, channel) && lacks_notification(history, job, channel, count))
-      effects.insert(channel_effect(channel));
+      effects.insert({{kChannelStore, channel}});
   }
   return effects;
 }
@@ -62,22 +62,22 @@ std::set<std::string> awaited_notifications(const History& history, const Job& j
 bool judge_notifications(const History& history, const Run& run, Damages& damages) {
   const std::size_t before = damages.size();
   for (const Job& job : run.jobs) {
-    std::set<std::string> lost = awaited_notifications(history, job);
-    for (const std::string& key : job.missed) {
-      if (key.starts_with(kChannelPrefix) && is_listed_channel(history, key.substr(kChannelPrefix.size())))
-        lost.insert(key);
+    MissedEffects lost = awaited_notifications(history, job);
+    for (const MissedEffect& each : job.missed) {
+      if (each.place.store == kChannelStore && is_listed_channel(history, each.place.name)) lost.insert(each);
     }
-    for (const std::string& effect : lost)
-      add_damage(
-          damages,
-          Damage{Harm::missing_message, "published to the channel " + effect.substr(kChannelPrefix.size())}
-              .at(effect),
-          &job);
+    for (const MissedEffect& each : lost)
+      add_damage(damages,
+                 Damage{Harm::missing_message, "published to the channel " + each.place.name}.at(
+                     channel_effect(each.place.name)),
+                 &job);
   }
   return damages.size() > before;
 }
 
-void note_lost_notifications(const History& history, TrialAnswer& answer) {
+void assume_lost_notifications(const History& history, const SourceKind& source,
+                               TrialAssumptions& assumptions) {
+  if (history.traits.looks_up_work) return;
   const auto runs = finished_runs(history);
   for (const auto& usual : usual_notifications(history)) {
     const std::string& channel = usual.first;
@@ -88,11 +88,11 @@ void note_lost_notifications(const History& history, TrialAnswer& answer) {
     });
     if (first == runs.end() || is_listed_channel(history, channel)) continue;
     const Run& run = *first;
-    answer.assumptions.push_back("a notification to the channel " + channel + " may be lost");
-    answer.notes.push_back("A notification to the channel " + channel + " was lost under \"" +
-                           run.name(*answer.source) + "\". If it does more than wake a poller, add \"" +
-                           channel_effect(channel) + "\": " + std::to_string(usual.second) +
-                           " to the contract's effects.");
+    assumptions[channel_effect(channel)] = {
+        "a notification to the channel " + channel + " may be lost, as one was under \"" + run.name(source) +
+            '"',
+        "If it does more than wake a poller, add \"" + channel_effect(channel) +
+            "\": " + std::to_string(usual.second) + " to the contract's effects."};
   }
 }
 

@@ -12,10 +12,11 @@ inline constexpr std::string_view kChannelPrefix = "channel:";
 // The channels that each payment notifies without faults.
 std::vector<ObservedEffect> notification_effects(const History& history);
 // The effects of the contract that the job still lacks.
-std::set<std::string> awaited_notifications(const History& history, const Job& job);
+MissedEffects awaited_notifications(const History& history, const Job& job);
 // Returns whether it has added damage.
 bool judge_notifications(const History& history, const Run& run, Damages& damages);
-// Names the losses that fail nothing.
-void note_lost_notifications(const History& history, TrialAnswer& answer);
+// A loss is harmless beside a poller, which finds the work without it. Otherwise only the user knows.
+void assume_lost_notifications(const History& history, const SourceKind& source,
+                               TrialAssumptions& assumptions);
 
 }  // namespace ackboard::trial

@@ -11,8 +11,8 @@
 #include "try/core/compare/runs.hpp"
 #include "try/core/elements.hpp"
 #include "try/core/guess/calendar_columns.hpp"
+#include "try/core/guess/place_role.hpp"
 #include "try/core/guess/secret_columns.hpp"
-#include "try/core/guess/store_comparison.hpp"
 #include "try/core/judge/lost_clock.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/time_effects.hpp"
@@ -299,8 +299,7 @@ struct EffectWriter {
       const Facts facts = facts_of(history, run, {run.account->id, 0}, CompareRule());
       if (facts_at(facts, place).size() != 1) break;
       return !is_same_number(net_change(facts.at(place), column), step) ||
-             std::ranges::count(store_differences(history, run), place.name + "." + column,
-                                &Difference::name) > 0;
+             suggests_total(history, run, place, column);
     }
     return std::nullopt;
   }

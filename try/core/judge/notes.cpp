@@ -3,15 +3,12 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/core/compare/batch_messages.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/findings.hpp"
-#include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/progress.hpp"
 #include "try/core/judge/refusals.hpp"
 #include "try/core/judge/sequence_state.hpp"
-#include "try/core/judge/sibling_state.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -35,35 +32,6 @@ void add_margins(const History& history, TrialAnswer& answer) {
           "The Redis key " + form + " expires after " + lifetime_text(lifetime) +
           ". If it deduplicates payments, that is your margin: a later redelivery is processed again. " +
           std::string(answer.source->retry_window));
-  }
-}
-
-// A contract allows no guess.
-void add_assumptions(const History& history, TrialAnswer& answer) {
-  for (const auto& [condition, note] : history.traits.conditions) {
-    answer.assumptions.push_back(condition);
-    answer.notes.push_back(note);
-  }
-  for (const auto& [assumption, advice] : history.traits.assumptions) {
-    if (history.has_contract) {
-      answer.doubts["Ackboard does not know whether " + assumption] = advice;
-    } else {
-      answer.assumptions.push_back(assumption);
-      answer.notes.push_back(("Ackboard assumed that " + assumption + ". ").append(advice));
-    }
-  }
-}
-
-// No setting can confirm this, so it also leaves a pass under a contract.
-void note_batch_messages(const History& history, TrialAnswer& answer) {
-  for (const std::string& destination : history.baseline.destinations) {
-    const auto has_one = [&](const Run& run) { return has_batch_message(history, run, destination); };
-    if (std::ranges::none_of(finished_runs(history), has_one)) continue;
-    answer.assumptions.push_back("one message to " + destination + " stands for a whole batch");
-    answer.notes.push_back(
-        "For a batch, your consumer published fewer messages to " + destination +
-        " than it received payments. They name no payment, so Ackboard cannot tell whether "
-        "they cover each one. To test that, put the payments' IDs into the message.");
   }
 }
 
@@ -170,11 +138,9 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
         "failure.");
   add_observations(history, answer.notes);
   add_margins(history, answer);
-  add_assumptions(history, answer);
-  note_batch_messages(history, answer);
+  answer.reruns_at_once = !traits.immediate_rerun.empty();
+  if (answer.reruns_at_once) answer.notes.push_back(traits.immediate_rerun);
   note_refusals(history, answer);
-  note_lost_notifications(history, answer);
-  note_prevented_effects(history, answer);
   const std::size_t known_gaps = answer.not_tested.size();
   if (passes) note_unshared_account(history, answer);
   // Without --setup, no seeded row can lead from a payment to its customer.

@@ -13,47 +13,10 @@
 namespace ackboard::trial {
 namespace {
 
-// What one check says about a run. The default is a pass.
-struct RunFinding {
-  Outcome outcome = Outcome::holds;
-  std::string found{};
-  std::set<Harm> harms{};
-  std::vector<std::uint32_t> jobs{};
-  Doubt doubt = Doubt::not_hit;
-};
-
-// A reason why a run that looks wrong or unfinished may be right.
-struct Excuse {
-  Doubt doubt;
-  std::string found;
-};
-
-RunFinding finding_in(const TrialRow& row) {
-  return {row.outcome, row.found, row.harms, row.broken_jobs, row.doubt};
-}
-
 // Waiting can bring an effect that is missing, but cannot take back one that is wrong.
 bool is_irreversible(const RunFinding& finding) {
   return finding.outcome == Outcome::twice || finding.harms.contains(Harm::wrong_charge) ||
          finding.harms.contains(Harm::unpaid_effect) || finding.harms.contains(Harm::reversed_charge);
-}
-
-// An excuse makes a finding inconclusive, and never a pass.
-RunFinding doubted(const RunFinding& finding, const std::optional<Excuse>& excuse) {
-  if (!excuse) return finding;
-  return {Outcome::inconclusive, excuse->found, finding.harms, finding.jobs, excuse->doubt};
-}
-
-// The first of several equally bad findings wins.
-void report_worst(std::initializer_list<RunFinding> findings, TrialRow& row) {
-  constexpr std::array kWorstFirst{Outcome::twice, Outcome::lost, Outcome::inconclusive, Outcome::holds};
-  const RunFinding& worst = *std::ranges::min_element(
-      findings, {}, [&](const RunFinding& each) { return std::ranges::find(kWorstFirst, each.outcome); });
-  row.outcome = worst.outcome;
-  row.found = worst.found;
-  row.harms = worst.harms;
-  row.broken_jobs = worst.jobs;
-  row.doubt = worst.doubt;
 }
 
 std::string wait_text(const Run& run) {
@@ -158,10 +121,7 @@ std::string delay_of_loss(const Run& run, const RunFinding& loss) {
 }
 
 std::string gap_in_reference(const History& history, const Run& run, const TrialRow& row) {
-  if (!run.account)
-    return row.outcome == Outcome::inconclusive && row.doubt == Doubt::other_call
-               ? "races with an older event (it has provider requests of its own when it comes first)"
-               : "";
+  if (!run.account) return "";
   const FurtherFaults& event = history.traits.further;
   const bool is_rejected = event.may_reject_related && run.is_stuck && run.jobs.at(1).is_answered;
   const bool is_ignored =
@@ -204,15 +164,14 @@ std::string gap_on_next_day(const History& history, const Run& run, const TrialR
                              row.harms.contains(Harm::missing_mail);
   const bool lacks_work = lacks_request || lacks_row(history, run, row.harms);
   if (!may_come && (lacks_work || has_wrong_state)) return "";
-  if (history.has_contract && !lacks_work && !run.is_stuck && !row.differs_only_in_dates) return "";
-  if (row.outcome == Outcome::inconclusive && row.doubt == Doubt::other_call) return "";
+  if (!lacks_work && !run.is_stuck && !row.differs_only_in_dates) return "";
   if (!may_come) return "the end state on the next day (it differs in a date)";
   return "a redelivery on the next day (with the shifted clock, your consumer did not finish the payment)";
 }
 
 // A row that the consumer wrote before the crash may rightly have expired since.
 bool may_have_expired(const History& history, const Run& run, const RunFinding& loss) {
-  const bool allows_wrong_state = !history.has_contract || lacks_named_state(history, run);
+  const bool allows_wrong_state = lacks_named_state(history, run);
   const bool lacks_only_rows = std::ranges::all_of(loss.harms, [&](Harm harm) {
     return harm == Harm::missing_effect || (harm == Harm::wrong_state && allows_wrong_state);
   });
@@ -291,9 +250,7 @@ std::string gap_of_missed_point(const TrialOptions& options, const Run& run) {
     return "some refused database connections (your consumer's pool did not need them again)";
   if (is_unnamed_read(run.faults.front().moment.kind))
     return "some reads that name no payment (your consumer did not send them again)";
-  if (run.hits == 0 && options.setting("contract").empty() &&
-      may_be_heartbeat(options, run.faults.front().moment))
-    return "some steps that name no payment (your worker did not take them again)";
+  if (run.hits == 0 && may_be_heartbeat(options, run.faults.front().moment)) return kUnnamedStepMissed;
   return "";
 }
 
@@ -313,13 +270,12 @@ std::string reason_for_miss(const History& history, const Run& run, const Source
                                        : "Its last step: " + moment_sentence(*last, source));
 }
 
-// Whether a run that could not test its fault still prevents a pass. Without a contract, a loss there is
-// taken for a result of the unusual workload, and is only listed under "Not tested".
-bool outweighs_gap(const History& history, const Run& run, const TrialRow& row) {
+// Whether a run that could not test its fault still prevents a pass.
+bool outweighs_gap(const Run& run, const TrialRow& row) {
   if (row.differs_only_in_dates && row.harms.size() == 1) return false;
   if (run.is_next_day && (run.is_stuck || run.awaits_retry)) return false;  // doubt_unjudged_run() reports it
   if (run.starts_with(FaultAction::backlog)) return true;  // only the user can tell a digest from a loss
-  return history.has_contract ? !row.harms.empty() : row.harms.contains(Harm::duplicate_charge);
+  return !row.harms.empty();
 }
 
 RunFinding check_missed_fault(RunFinding result) {
@@ -350,18 +306,18 @@ bool may_be_miscounted(const History& history, const Run& run, const TrialRow& r
     return false;
   const bool has_wrong_rows =
       row.harms.contains(Harm::missing_effect) || row.harms.contains(Harm::wrong_state);
-  return !history.has_contract || !has_wrong_rows || may_work_later(history, run);
+  return !has_wrong_rows || may_work_later(history, run);
 }
 
 }  // namespace
 
-void judge_progress(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
+RunFinding judge_progress(const History& history, const Run& run, const SourceKind& source,
+                          const RunFinding& effects) {
   const auto weighed = [&](const RunFinding& each) {
     return doubted(each, excuse_for(history, run, source, each));
   };
-  report_worst({weighed(check_effects(run, history.traits, finding_in(row))),
-                weighed(check_settlement(run, source)), check_ending(run)},
-               row);
+  return worst_of({weighed(check_effects(run, history.traits, effects)),
+                   weighed(check_settlement(run, source)), check_ending(run)});
 }
 
 void doubt_unjudged_run(const Run& run, TrialAnswer& answer) {
@@ -407,7 +363,7 @@ std::optional<TrialRow> reported_row(const TrialOptions& options, const History&
     return std::nullopt;
   RunFinding result = finding_in(row);
   if (const std::string gap = gap_in(options, history, run, row); !gap.empty()) {
-    const bool has_failed = !run.has_other_types() && outweighs_gap(history, run, row);
+    const bool has_failed = !run.has_other_types() && outweighs_gap(run, row);
     if (!has_failed && (options.fault.empty() || options.fault == kCrowdName)) return std::nullopt;
     result =
         doubted(result, Excuse{Doubt::not_hit, (has_failed ? row.found + "; " : "") + "not tested: " + gap});
@@ -423,11 +379,11 @@ std::optional<TrialRow> reported_row(const TrialOptions& options, const History&
         result,
         Excuse{Doubt::not_hit,
                row.found + ", but a request that names no payment may have been counted for another one"});
-  report_worst({result, check_blocking(options, run)}, row);
+  report_finding(worst_of({result, check_blocking(options, run)}), row);
   const bool is_omitted =
       options.fault.empty()
           ? !run.is_serial() && (row.outcome == Outcome::holds || may_be_miscounted(history, run, row))
-          : prepares_selected_fault(options, run) && !(history.has_contract && is_break(row.outcome));
+          : prepares_selected_fault(options, run) && !is_break(row.outcome);
   if (is_omitted) return std::nullopt;
   return row;
 }

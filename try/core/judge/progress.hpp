@@ -2,20 +2,25 @@
 #pragma once
 
 #include "try/core/history.hpp"
+#include "try/core/judge/finding.hpp"
 
 namespace ackboard::trial {
 
-// Takes a row that describes the run's effects. A stuck run never stays a pass.
-void judge_progress(const History& history, const Run& run, const SourceKind& source, TrialRow& row);
+// Adds to the finding on the run's effects. A stuck run never stays a pass.
+RunFinding judge_progress(const History& history, const Run& run, const SourceKind& source,
+                          const RunFinding& effects);
 
 // The good message that waits behind an unreadable one, or null.
 const Job* blocked_job(const Run& run);
+
+inline constexpr const char* kUnnamedStepMissed =
+    "some steps that name no payment (your worker did not take them again)";
 
 // These two take a row whose effects and progress are judged.
 // The entry for "Not tested", or an empty string if the row is a result.
 std::string gap_in(const TrialOptions& options, const History& history, const Run& run, const TrialRow& row);
 // Returns nothing for a gap, a burst that passed, and a run that only prepared the one of --fault. A gap
-// whose end state violates a contract, or has a duplicate charge, is inconclusive instead.
+// whose end state has damage is inconclusive instead.
 std::optional<TrialRow> reported_row(const TrialOptions& options, const History& history, const Run& run,
                                      TrialRow row);
 

@@ -2,18 +2,25 @@
 
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
+#include "try/core/compare/batch_messages.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/sequence.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/guess/evidence.hpp"
-#include "try/core/guess/guessed_state.hpp"
+#include "try/core/guess/place_role.hpp"
+#include "try/core/guess/rating.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/judge/acceptance.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/contract_coverage.hpp"
-#include "try/core/judge/contract_state.hpp"
+#include "try/core/judge/coverage.hpp"
+#include "try/core/judge/end_state.hpp"
+#include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/message_effects.hpp"
+#include "try/core/judge/progress.hpp"
+#include "try/core/judge/refusals.hpp"
+#include "try/core/judge/regressions.hpp"
+#include "try/core/judge/sibling_state.hpp"
 #include "try/secrets/value_filter.hpp"
 
 namespace ackboard::trial {
@@ -46,34 +53,40 @@ void add_labels(const Deviation& deviation, std::vector<std::string>& evidence) 
 
 class QuestionList {
  public:
-  QuestionList(const TrialOptions& options, const History& history, std::vector<Question>& questions)
-      : options_(options), history_(history), questions_(questions) {}
+  QuestionList(const TrialOptions& options, const History& history, TrialAnswer& answer)
+      : options_(options), history_(history), answer_(answer) {}
 
-  void add_run(const Run& run) {
+  // A run that is not `is_reported` shows no failure of its own, so only its questions about stores count.
+  void add_run(const Run& run, bool is_reported) {
     std::map<StorePlace, Deviations> by_place;
     // Accepting what a waiting payment lacks would give no pass, and would hide real losses.
     const bool is_waiting = (run.is_stuck || run.awaits_retry) &&
                             !is_break(row_of(options_, history_, run).value_or(TrialRow()).outcome);
     for (const Deviation& each : unaccepted_deviations(history_, run)) {
-      if (!is_waiting || each.is_copy) by_place[each.place].push_back(each);
+      const bool is_question = !is_damage(history_, each) && !is_known_difference(options_, run, each);
+      const bool is_asked =
+          is_reported ? history_.has_contract || is_question : is_question && !is_sent(each.place);
+      if (is_asked && (!is_waiting || each.is_copy)) by_place[each.place].push_back(each);
     }
-    if (by_place.empty()) return;
-    const std::set<StorePlace> suspects = suspected_places(history_, run);
+    const std::string fault = run.is_serial() ? fault_name(run.faults, source_of(options_)) : kCrowdName;
     for (const auto& [place, deviations] : by_place) {
       Question& question = question_for(place.name);
       Differences news;
       Deviations new_rows;
       for (const Deviation& each : deviations) {
-        const bool is_new = question.entries[covering_entry(each, deviations)].insert(each.kind).second;
-        if (is_new) news.push_back(difference_of(each));
-        if (is_new && each.column.empty()) new_rows.push_back(each);
-        const bool is_suspect = run.has_sequence()
-                                    ? !without_bookkeeping(history_, run, {difference_of(each)}).empty()
-                                    : suspects.contains(place);
-        if (is_sent(place) || is_suspect || each.kind == Allowance::missing || repeats_only_effect(each))
+        if (is_sent(place) || each.kind == Allowance::missing || !may_be_harmless(history_, each))
           question.is_suggested = false;
+        if (!add_entry(question, covering_entry(each, deviations), each.kind)) continue;
+        const Difference& difference = news.emplace_back(difference_of(each));
+        if (each.column.empty()) new_rows.push_back(each);
+        question.lines.push_back(
+            each.name() +
+            (each.column.empty() && !each.marks.empty() ? "[" + entry_for(each).selector + "]" : "") + ": " +
+            difference.values + (each.kind == Allowance::declined ? " for a payment that failed" : "") +
+            ", after \"" + fault + '"');
+        if (!is_damage(history_, each))
+          add_doubt(question, "a fault changed " + each.name() + " (" + name_of(each.kind) + ")", "");
       }
-      const std::string fault = run.is_serial() ? fault_name(run.faults, source_of(options_)) : kCrowdName;
       if (news.empty()) continue;
       std::vector<std::string> evidence = evidence_of(options_, history_, run, news);
       for (const Deviation& each : new_rows) add_labels(each, evidence);
@@ -81,24 +94,32 @@ class QuestionList {
     }
   }
 
-  void add_unjudged(const Deviation& write, const std::string& entry) {
+  // `doubt` is a sentence that a baseline may have stored.
+  void add_unjudged(const Deviation& write, const std::string& entry, const std::string& doubt,
+                    std::string advice) {
     Question& question = question_for(write.place.name);
     question.is_suggested = false;
-    if (question.entries[entry].insert(write.kind).second)
-      question.cases.push_back({"", {write.name() + ": " + write.values}});
+    if (!question.doubts.contains(doubt)) question.lines.push_back(doubt);
+    add_doubt(question, doubt, std::move(advice));
+    if (add_entry(question, entry, write.kind))
+      question.cases.push_back({"", {write.name() + ": " + write.contrast.text()}});
   }
 
  private:
   Question& question_for(const std::string& place) {
-    const auto found = std::ranges::find(questions_, place, &Question::place);
-    return found != questions_.end() ? *found : questions_.emplace_back(Question{place});
+    const auto found = std::ranges::find(answer_.questions, place, &Question::place);
+    return found != answer_.questions.end() ? *found : answer_.questions.emplace_back(Question{place});
   }
 
-  [[nodiscard]] bool repeats_only_effect(const Deviation& deviation) const {
-    const auto is_its_place = [&](const auto& habit) { return habit.first == deviation.place; };
-    const Standard& standard = *history_.baseline.standard;
-    return deviation.is_copy && std::ranges::all_of(standard.own, is_its_place) &&
-           std::ranges::all_of(standard.shared, is_its_place);
+  // Returns whether the entry is new.
+  bool add_entry(Question& question, std::string entry, Allowance kind) {
+    boost::replace_first(entry, question.place, filter().without_secret(question.place));
+    return question.entries[entry].insert(kind).second;
+  }
+
+  void add_doubt(Question& question, const std::string& doubt, std::string advice) {
+    question.doubts.insert(doubt);
+    answer_.doubts[doubt] = std::move(advice);
   }
 
   // The narrowest entry can miss: its text may read differently, or a wildcard may make it too wide.
@@ -132,9 +153,32 @@ class QuestionList {
 
   const TrialOptions& options_;
   const History& history_;
-  std::vector<Question>& questions_;
+  TrialAnswer& answer_;
   std::optional<ValueFilter> filter_;
 };
+
+TrialAssumptions assumptions_of(const TrialOptions& options, const History& history,
+                                const TrialAnswer& answer) {
+  TrialAssumptions all = history.traits.assumptions;
+  for (const std::string& destination : history.baseline.destinations) {
+    const auto has_one = [&](const Run& run) { return has_batch_message(history, run, destination); };
+    if (std::ranges::any_of(finished_runs(history), has_one))
+      all["batch:" + destination] = {
+          "one message to " + destination + " stands for a whole batch",
+          "To test that each payment is covered, put the payments' IDs into the message."};
+  }
+  for (const Run& run : finished_runs(history)) {
+    if (run.went_astray) assume_untested_is_safe(run.gap, all);
+  }
+  for (const Run& run : finished_runs(history)) {
+    if (run.hits == 0 && gap_of(options, history, run) == kUnnamedStepMissed)
+      assume_untested_is_safe(kUnnamedStepMissed, all);
+  }
+  assume_retries(history, *answer.source, all);
+  assume_lost_notifications(history, *answer.source, all);
+  assume_prevented_effects(history, answer, all);
+  return all;
+}
 
 void note_unmatched_entries(const History& history, Deviations all, bool is_complete, TrialAnswer& answer) {
   for (const Run& run : finished_runs(history))
@@ -143,7 +187,7 @@ void note_unmatched_entries(const History& history, Deviations all, bool is_comp
   std::vector<std::string> names;
   for (const Acceptance& entry : history.baseline.standard->contract.accepted) {
     const std::string& name = entry.place.name;
-    if (name == "*" ||
+    if (name == "*" || (!is_complete && entry.kinds.contains(Allowance::assumed)) ||
         std::ranges::any_of(all, [&](const Deviation& each) { return covers(history, entry, each); }))
       continue;
     if (names.empty()) names = seen_names(history);
@@ -161,35 +205,50 @@ void note_unmatched_entries(const History& history, Deviations all, bool is_comp
 
 }  // namespace
 
-void add_questions(const TrialOptions& options, const History& history, const std::vector<const Run*>& judged,
+void add_questions(const TrialOptions& options, const History& history, const QuestionedRuns& runs,
                    TrialAnswer& answer) {
-  QuestionList list(options, history, answer.questions);
+  QuestionList list(options, history, answer);
   Deviations unjudged = unread_writes(history);
   std::ranges::move(uneven_in_sequence(history), std::back_inserter(unjudged));
-  for (const Run* const run : judged) list.add_run(*run);
+  for (const Run* const run : runs.reported) list.add_run(*run, true);
+  for (const Run* const run : runs.others) list.add_run(*run, false);
   for (const Deviation& each : unjudged) {
     if (is_accepted(history, each)) continue;
-    list.add_unjudged(each, each.name());
-    if (history.has_contract)
-      answer.doubts["Ackboard could not check " + each.name() + ": " + each.values] =
-          std::string(history.traits.other_servers.contains(each.place.name)
-                          ? "Put that server behind --proxy or --database. "
-                          : "") +
-          "If you cannot remove the reason, and a duplicate or a loss in " + each.name() +
-          " is harmless, accept it as unread.";
+    list.add_unjudged(each, each.name(),
+                      "Ackboard could not check " + each.name() + ": " + each.contrast.text(),
+                      history.traits.other_servers.contains(each.place.name)
+                          ? "Put " + each.name() + " behind --database or --proxy NAME=HOST:PORT."
+                          : "");
   }
   for (const StorePlace& place : sibling_additions(history)) {
-    const Deviation any_row{Allowance::each_type, place, "",
-                            "another event of the same purchase adds to it too, with other values"};
+    const Deviation any_row{
+        Allowance::each_type, place, "",
+        Contrast::because("another event of the same purchase adds to it too, with other values")};
     Deviation other_row = any_row;  // its entry does not cover a repeat of the usual row
     other_row.is_unusual = true;
     unjudged.insert(unjudged.end(), {any_row, other_row});
     if (is_accepted(history, any_row) || is_accepted(history, other_row)) continue;
-    list.add_unjudged(other_row, entry_for(other_row).text());
-    if (history.has_contract)
-      answer.doubts["Ackboard does not know whether the other events of a purchase rightly add to " +
-                    place.name] =
-          "If no second event type grants the purchase again, accept that as \"each type\".";
+    list.add_unjudged(
+        other_row, entry_for(other_row).text(),
+        "Ackboard does not know whether the other events of a purchase rightly add to " + place.name, "");
+  }
+  for (const auto& [name, assumption] : assumptions_of(options, history, answer)) {
+    const Deviation& each = unjudged.emplace_back(
+        Deviation{Allowance::assumed, {"", name}, "", Contrast::because(assumption.clause)});
+    if (!is_accepted(history, each))
+      list.add_unjudged(each, name, "Ackboard does not know whether " + assumption.clause, assumption.advice);
+  }
+  if (compares_only_bookkeeping(history)) {
+    const Deviation& each =
+        unjudged.emplace_back(Deviation{Allowance::assumed,
+                                        {"", "no other effect"},
+                                        "",
+                                        Contrast::because("all compared places look like bookkeeping")});
+    if (!history.has_contract)
+      list.add_unjudged(
+          each, each.name(),
+          "Ackboard compared only places that look like bookkeeping, so it may not see your consumer's work",
+          "If the work is in another store, count it with --effect NAME=COMMAND.");
   }
   // A trial that stopped early has not met every difference.
   const bool is_complete = options.fault.empty() && options.share == nullptr &&

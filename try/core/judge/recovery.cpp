@@ -28,7 +28,7 @@ std::string delay_sentence(const History& history, const SourceKind& source) {
   for (const Run& run : finished_runs(history)) {
     if (run.skipped == Elapsed(0) || run.faults.size() != 1 || !run.is_serial() || run.is_stuck ||
         run.horizon > Millis(0) || run.awaited_restart || run.outage.errors > 0 ||
-        !std::ranges::all_of(run.jobs, &std::set<std::string>::empty, &Job::missed))
+        !std::ranges::all_of(run.jobs, &MissedEffects::empty, &Job::missed))
       continue;
     const FaultAction action = run.faults.front().action;
     if (run.needs_restart()) after_crash = std::max(after_crash, recovery_in(run));
@@ -88,9 +88,8 @@ std::string damage_of_time(const History& history, const Run& control) {
   if (control.is_stuck && !control.is_reused &&
       std::ranges::all_of(control.jobs.front().sights, is_unnamed_step, &Sight::kind))
     return "";
-  TrialRow row;
-  judge_end_state(history, control, row);
-  if (is_break(row.outcome)) return row.found;
+  const RunFinding finding = judge_end_state(history, control).finding;
+  if (is_break(finding.outcome)) return finding.found;
   return control.is_stuck || control.exits > 0 ? control.trouble : "";
 }
 

@@ -5,10 +5,12 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/core/compare/effects.hpp"
+#include "try/core/compare/runs.hpp"
+#include "try/core/compare/standard.hpp"
 #include "try/core/compare/undone_changes.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/guess/operations.hpp"
-#include "try/core/guess/refusal_records.hpp"
+#include "try/core/guess/refusal_signs.hpp"
 #include "try/core/judge/acceptance.hpp"
 
 namespace ackboard::trial {
@@ -50,13 +52,9 @@ std::string send_of_refused(const History& history, const Job& job) {
   return "";
 }
 
-bool is_record_of_refusal(const History& history, const StorePlace& place, const PlaceSum& changes,
-                          bool is_shared) {
-  if (!history.has_contract || !history.baseline.standard)
-    return only_records_refusal(history, place, changes, is_shared);
+// The comparison has left out a place only if the fault-free run changes it.
+bool is_left_out(const History& history, const StorePlace& place, bool is_shared) {
   const Standard& standard = *history.baseline.standard;
-  if (is_accepted(history, {Allowance::declined, place})) return true;
-  // The contract has left out a place only if the fault-free run changes it.
   return !(is_shared ? standard.shared : standard.own).contains(place) &&
          std::ranges::count(history.fault_free().stores.rows, place, &RowChange::place) > 0;
 }
@@ -85,67 +83,34 @@ std::string place_that_blocks_retry(const History& history, const Job& job, cons
   return "";
 }
 
-// Whether an update has left only times, and numbers that are as before or count attempts.
-bool has_no_net_change(const History& history, const StorePlace& place, const PlaceSum& changes,
-                       const PlaceSum& usual) {
+// Whether an update has left only times, and numbers that are as before. With `trusts_names`, it may also
+// count attempts and describe the refusal.
+bool has_no_net_change(const StorePlace& place, const PlaceSum& changes, const PlaceSum& usual,
+                       bool trusts_names) {
   return changes.added == 0 && changes.removed == 0 &&
          std::ranges::all_of(changes.columns, [&](const auto& each) {
            const auto& [name, sum] = each;
-           if (!history.has_contract &&
-               (may_count_attempts(place, name) || may_describe_refusal(place, name, usual)))
+           if (trusts_names && (may_count_attempts(place, name) || may_describe_refusal(place, name, usual)))
              return true;
            return sum.is_number() ? is_same_number(sum.net(), 0)
                                   : sum.has_time && sum.days == 0 && sum.filled == 0;
          });
 }
 
-// Whether shared rows have changed by more than the other payments explain.
-bool exceeds_other_payments(const History& history, const StorePlace& place, const PlaceSum& changes,
-                            const PlaceSum& step, double others) {
+// Whether the rows have changed by more than the other payments explain.
+bool exceeds_other_payments(const StorePlace& place, const PlaceSum& changes, const PlaceSum& step,
+                            double others, bool trusts_names) {
   if (others == 0 || (step.columns.empty() && step.added == 0 && step.removed == 0))
-    return !has_no_net_change(history, place, changes, step);
+    return !has_no_net_change(place, changes, step, trusts_names);
   if (step.removed > 0 && changes.removed / step.removed > others + 0.5) return true;
   if (step.added > 0) return changes.added / step.added > others + 0.5;
   return std::ranges::any_of(step.columns, [&](const auto& each) {
     const auto& [name, usual] = each;
-    if (!history.has_contract && may_count_attempts(place, name)) return false;
+    if (trusts_names && may_count_attempts(place, name)) return false;
     if (std::abs(usual.days) >= 1) return changes.column(name).days / usual.days > others + 0.5;
     return usual.is_number() && usual.net() != 0 && changes.column(name).net() / usual.net() > others &&
            !is_same_number(changes.column(name).net(), usual.net() * others);
   });
-}
-
-std::string change_of_refused(const History& history, const Job& job) {
-  const Run &run = history.runs[job.run], &first = history.fault_free();
-  const ChangeSum usual = sum_of_changes(first, {first.jobs.back().id});
-  const ChangeSum own = sum_of_changes(run, {job.id});
-  for (const auto& [place, changes] : own) {
-    if (!is_record_of_refusal(history, place, changes, false) &&
-        !is_fully_undone(history, job, place, changes) &&
-        !has_no_net_change(history, place, changes, sum_at(usual, place)))
-      return "written to " + place.name;
-  }
-  if (const std::string place = place_that_blocks_retry(history, job, own, usual); !place.empty())
-    return "written to " + place;
-  const auto others = [&](bool of_account) {
-    return static_cast<double>(std::ranges::count_if(run.jobs, [&](const Job& each) {
-      return &each != &job && run.owes(each) && (!of_account || each.account == job.account);
-    }));
-  };
-  const ChangeSum shared = sum_of_changes(first, {0});
-  for (const auto& [place, changes] : sum_of_changes(run, {0})) {
-    PlaceSum step;
-    step.add(sum_at(shared, place), 1.0 / static_cast<double>(first.jobs.size()));
-    if (!is_record_of_refusal(history, place, changes, true) &&
-        exceeds_other_payments(history, place, changes, step, others(false)))
-      return "written to " + place.name;
-  }
-  for (const auto& [place, changes] : job.account == 0 ? ChangeSum() : sum_of_changes(run, {job.account})) {
-    if (!is_record_of_refusal(history, place, changes, false) &&
-        exceeds_other_payments(history, place, changes, sum_at(usual, place), others(true)))
-      return "written to " + place.name;
-  }
-  return "";
 }
 
 // A workload alone is no reason to refuse a payment. In a burst, chance decides which payments meet.
@@ -174,6 +139,34 @@ bool needs_retry_after_4xx(const Run& run, const Job& job) {
 
 }  // namespace
 
+Deviations changes_of_refused(const History& history, const Job& job) {
+  const Run &run = history.runs[job.run], &first = history.fault_free();
+  const ChangeSum usual = sum_of_changes(first, {first.jobs.back().id});
+  ChangeSum shared;
+  for (const auto& [place, sum] : sum_of_changes(first, {0}))
+    shared[place].add(sum, 1.0 / static_cast<double>(first.jobs.size()));
+  Deviations all;
+  for (const JobId owner : Owners{job.id, 0, job.account}) {
+    const auto others = static_cast<double>(std::ranges::count_if(run.jobs, [&](const Job& each) {
+      return owner != job.id && &each != &job && run.owes(each) && (owner == 0 || each.account == owner);
+    }));
+    for (const auto& [place, changes] : sum_of_changes(run, {owner})) {
+      const PlaceSum& step = sum_at(owner == 0 ? shared : usual, place);
+      if (is_left_out(history, place, owner == 0) ||
+          (owner == job.id && is_fully_undone(history, job, place, changes)) ||
+          !exceeds_other_payments(place, changes, step, others, false))
+        continue;
+      Deviation& each = all.emplace_back(
+          Deviation{Allowance::declined, place, "", Contrast::because("a refused payment changed it")});
+      each.is_of_refusal = true;
+      each.is_copy = !step.columns.empty() && !says_payment_failed(place, changes, step) &&
+                     exceeds_other_payments(place, changes, step, others, true);
+      each.owners = {owner};
+    }
+  }
+  return all;
+}
+
 std::string effect_of_refused(const History& history, const Job& job) {
   if (std::string sent = send_of_refused(history, job); !sent.empty()) return sent;
   const Run& run = history.runs[job.run];
@@ -183,7 +176,13 @@ std::string effect_of_refused(const History& history, const Job& job) {
                  ? "counted by --effects"
                  : "counted as " + effect.name;
   }
-  return change_of_refused(history, job);
+  for (const Deviation& each : changes_of_refused(history, job)) {
+    if (is_damage(history, each)) return "written to " + each.place.name;
+  }
+  const Run& first = history.fault_free();
+  const std::string place = place_that_blocks_retry(history, job, sum_of_changes(run, {job.id}),
+                                                    sum_of_changes(first, {first.jobs.back().id}));
+  return place.empty() ? place : "written to " + place;
 }
 
 bool may_stay_refused(const TrialOptions& options, const Run& run, const Job& job) {
@@ -204,28 +203,26 @@ void add_refusal_clues(const TrialOptions& options, const History& history, cons
 }
 
 void note_refusals(const History& history, TrialAnswer& answer) {
-  std::set<std::string> statuses;
-  std::string first;
-  std::size_t refusals = 0;
-  for (const Run& run : finished_runs(history)) {
-    if (std::ranges::count(run.jobs, JobRole::refused, &Job::role) > 0) ++refusals;
-    for (const Job& job : run.jobs) {
-      if (!needs_retry_after_4xx(run, job)) continue;
-      statuses.insert(std::to_string(job.retried.status));
-      if (first.empty()) first = run.name(*answer.source);
-    }
-  }
+  const auto refusals =
+      static_cast<std::size_t>(std::ranges::count_if(finished_runs(history), [](const Run& run) {
+        return std::ranges::count(run.jobs, JobRole::refused, &Job::role) > 0;
+      }));
   if (refusals > 0)
     answer.notes.push_back("Under " + counted(refusals, "fault") +
                            ", your consumer refused a payment for good, which --may-refuse allows.");
-  if (statuses.empty() ||
-      std::ranges::any_of(runs_of(answer), [](const TrialRow* row) { return is_new_failure(*row); }))
-    return;
-  const std::string status = alternatives(std::vector<std::string>(statuses.begin(), statuses.end()));
-  answer.assumptions.push_back("the sender retries after status " + status);
-  answer.notes.push_back("Under \"" + first +
-                         "\", only a retry after a 4xx finished the payment. If your sender "
-                         "does not retry then, add --final-status 4xx.");
+}
+
+void assume_retries(const History& history, const SourceKind& source, TrialAssumptions& assumptions) {
+  for (const Run& run : finished_runs(history)) {
+    for (const Job& job : run.jobs) {
+      if (!needs_retry_after_4xx(run, job)) continue;
+      const std::string status = std::to_string(job.retried.status);
+      assumptions.try_emplace("status:" + status,
+                              Assumption{"the sender retries after status " + status +
+                                             ", as the payment needs under \"" + run.name(source) + '"',
+                                         "If your sender does not retry then, add --final-status 4xx."});
+    }
+  }
 }
 
 }  // namespace ackboard::trial

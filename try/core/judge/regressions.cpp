@@ -4,6 +4,7 @@
 #include <boost/algorithm/string.hpp>
 
 #include "try/core/judge/damaged_places.hpp"
+#include "try/core/judge/fault_families.hpp"
 #include "try/core/judge/trial_demands.hpp"
 #include "try/secrets/secrets.hpp"
 
@@ -28,6 +29,15 @@ bool is_missed_point(const KnownFailure& entry) {
   return entry.kind == kind_of_doubt(Doubt::not_hit) && entry.place.starts_with("fault ");
 }
 
+// Up to 0.2, a trial without a contract stored "ledger" for "ledger[kind=debit]", and "/v1/charges" for its
+// amount.
+std::string whole_place(const std::string& place) {
+  if (place.starts_with("mail")) return place;
+  const std::size_t route = place.rfind('/');
+  return place.substr(0,
+                      route == place.npos || place.ends_with(']') ? place.find('[') : place.find('.', route));
+}
+
 // One damage or open result of a run, with the families that may explain it.
 struct Sighting {
   KnownFailure own;
@@ -35,7 +45,9 @@ struct Sighting {
 
   [[nodiscard]] bool is_of(const TrialOptions& options, const KnownFailure& entry) const {
     return entry.kind == own.kind && std::ranges::count(families, entry.family) > 0 &&
-           matches_stored(options, entry.place, own.place);
+           (matches_stored(options, entry.place, own.place) ||
+            (options.setting("contract").empty() &&
+             matches_stored(options, entry.place, whole_place(own.place))));
   }
   // An inconclusive entry does not excuse a failure.
   [[nodiscard]] bool is_among(const TrialOptions& options, const std::set<KnownFailure>& entries,
@@ -83,7 +95,7 @@ std::vector<Sighting> sightings_in(const TrialRow& row) {
       all.push_back({{is_inconclusive, each.place, each.kind, row.families.front(), extent_at(row, each)},
                      row.families});
   };
-  add(row.damage, !is_break(row.outcome) && !row.has_known_damage);
+  add(row.damage, !is_break(row.outcome));
   add(row.accepted_damage, false);
   add(row.open_places, true);
   return all;
@@ -237,6 +249,11 @@ void excuse_known_doubts(const TrialOptions& options, const std::set<KnownFailur
   std::erase_if(answer.doubts, [&](const auto& doubt) {
     return doubt.first != kCannotGoOn && sighting_of_doubt(doubt.first).is_among(options, known);
   });
+  std::erase_if(answer.questions, [&](Question& question) {
+    return std::erase_if(question.doubts,
+                         [&](const std::string& each) { return !answer.doubts.contains(each); }) > 0 &&
+           question.doubts.empty();
+  });
   if (sighting_of_doubt(kSharedTransaction).is_among(options, known)) answer.shares_transactions = false;
   for (std::vector<std::string>* const effects : {&answer.unseen_effects, &answer.unchanged_states})
     std::erase_if(*effects,
@@ -251,24 +268,23 @@ void mark_if_known(const TrialOptions& options, TrialRow& row) {
   std::erase_if(added, [&](const Sighting& each) { return each.is_known(options); });
   row.is_known = added.empty() && (is_break(row.outcome) || row.doubt != Doubt::slow_start);
   if (added.empty() || !is_break(row.outcome) || !options.known->are_accepted) return;
-  if (!std::ranges::all_of(added, [](const Sighting& each) { return each.own.is_inconclusive; })) {
-    for (const DamagedPlace& each : std::exchange(row.damage, {})) {
-      const auto is_it = [&](const Sighting& other) {
-        return other.own.place == each.place && other.own.kind == each.kind;
-      };
-      (std::ranges::any_of(added, is_it) ? row.damage : row.accepted_damage).insert(each);
-    }
-    return;
+  for (const DamagedPlace& each : std::exchange(row.damage, {})) {
+    const auto is_it = [&](const Sighting& other) {
+      return other.own.place == each.place && other.own.kind == each.kind;
+    };
+    (std::ranges::any_of(added, is_it) ? row.damage : row.accepted_damage).insert(each);
   }
-  const KnownFailure& open = added.front().own;
-  const bool is_request = open.kind == kind_of_doubt(Doubt::other_call);
-  row.outcome = Outcome::inconclusive;
-  row.has_known_damage = true;
-  row.doubt = is_request ? Doubt::other_call : Doubt::unclear;
-  if (!is_request) row.unclear = {open.place};
-  row.found =
-      "besides a known failure, " + (is_request ? "a payment was also sent to " + open.place
-                                                : open.place + " differed from the run without faults");
+}
+
+bool is_known_difference(const TrialOptions& options, const Run& run, const Deviation& deviation) {
+  if (!options.known || !options.known->are_accepted) return false;
+  // An inconclusive entry has the kind of its doubt.
+  const char* const other_kind = deviation.lacks_usual ? "duplicate" : "missing";
+  const std::vector<std::string> families = families_of(options, run);
+  return std::ranges::any_of(options.known->failures, [&](const KnownFailure& each) {
+    return std::ranges::count(families, each.family) > 0 && each.kind != other_kind &&
+           matches_stored(options, each.place, deviation.name());
+  });
 }
 
 void compare_with_known(const TrialOptions& options, const History& history,

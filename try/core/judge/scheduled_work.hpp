@@ -5,9 +5,6 @@
 
 namespace ackboard::trial {
 
-// The condition of a pass whose runs did not keep to a period.
-inline constexpr const char* kImmediateRerun = "a failed run is repeated at once";
-
 // Whether the first payment becomes due in a period in which the job does not run.
 inline bool misses_a_run(const Run& run) { return run.starts_with(FaultAction::missed_run); }
 // Whether a request or mail that names no payment is for a row from before the trial, which a skipped period

@@ -4,46 +4,9 @@
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/sequence.hpp"
-#include "try/core/guess/guessed_state.hpp"
-#include "try/core/judge/contract_state.hpp"
 
 namespace ackboard::trial {
 namespace {
-
-// Without a contract, names decide which of the same differences count.
-class GuessedSequenceState : public EndState {
- public:
-  GuessedSequenceState(const History& history, const Run& run) : history_(history), run_(run) {}
-
-  void judge_sends(const Job& job, Damages& damages) override { exact_->judge_sends(job, damages); }
-  std::vector<const Effect*> judge_decline(const Job& /*job*/, Damages& /*damages*/) override { return {}; }
-
-  Differences judge_stores(Damages& damages) override {
-    Differences differences = in_stores();
-    add_store_damage(damages, differences, run_);
-    return differences;
-  }
-
-  [[nodiscard]] std::set<std::string> awaited(const Job& job, bool knows_rows) const override {
-    return exact_->awaited(job, knows_rows && !in_stores().empty());
-  }
-  [[nodiscard]] bool has_wrong_request(const Job& job) const override {
-    return exact_->has_wrong_request(job);
-  }
-  [[nodiscard]] bool compares(const StorePlace& place, bool is_shared) const override {
-    return exact_->compares(place, is_shared);
-  }
-
- private:
-  [[nodiscard]] Differences in_stores() const {
-    Damages unused;
-    return without_bookkeeping(history_, run_, exact_->judge_stores(unused));
-  }
-
-  const History& history_;
-  const Run& run_;
-  std::unique_ptr<EndState> exact_ = contract_state(history_, run_);
-};
 
 std::string printed_for(const Effect& effect, const Run& run) {
   const Job& job = run.jobs.front();
@@ -72,11 +35,6 @@ std::string idle_messages(const History& history, std::string numbers) {
 }
 
 }  // namespace
-
-std::unique_ptr<EndState> sequence_state(const History& history, const Run& run) {
-  if (history.has_contract) return contract_state(history, run);
-  return std::make_unique<GuessedSequenceState>(history, run);
-}
 
 bool judge_commands_in_sequence(const History& history, const Run& run, Damages& damages) {
   const Run* const model = model_of_sequence(history, run);

@@ -1,11 +1,10 @@
 // Judges a run of --sequence, which must end like another run of it, and not like a single message.
 #pragma once
 
-#include "try/core/compare/end_state.hpp"
+#include "try/core/compare/damage.hpp"
 
 namespace ackboard::trial {
 
-std::unique_ptr<EndState> sequence_state(const History& history, const Run& run);
 // Compares the output of --effects, --effect and --state. Returns whether it is wrong.
 bool judge_commands_in_sequence(const History& history, const Run& run, Damages& damages);
 // Explains a built-in sequence, and names the messages that did nothing. If none did anything, the trial

@@ -4,15 +4,16 @@
 
 #include <memory>
 
-#include "try/core/compare/end_state.hpp"
+#include "try/core/compare/damage.hpp"
 
 namespace ackboard::trial {
 
-// `usual` judges the run as if it had only ordinary events.
-std::unique_ptr<EndState> sibling_state(const History& history, const Run& run,
-                                        std::unique_ptr<EndState> usual);
-// States the effects that an earlier event of another type has prevented, and that no contract lists.
-void note_prevented_effects(const History& history, TrialAnswer& answer);
+// Adds the effects that an earlier event of another type has prevented: as damage if the contract lists them,
+// and otherwise as assumptions.
+void add_prevented_effects(const History& history, const Run& run, Damages& damages);
+void assume_prevented_effects(const History& history, const TrialAnswer& answer,
+                              TrialAssumptions& assumptions);
+
 // The entry for "Not tested", or an empty string.
 std::string gap_in_other_types(const History& history, const Run& run, const TrialRow& row);
 

@@ -49,10 +49,11 @@ class FifoWindow : private TrialContext {
                    "The MessageDeduplicationId is known, so " + name + " drops the message.");
     if (job.run >= history.fault_free_runs) return false;
     if (first->second.job == job.id) {
-      traits.conditions["the second message of a payment to " + name + " may be dropped"] =
-          "Two messages of one payment to " + name +
-          " have the same MessageDeduplicationId, so only the first is delivered. If both matter, add the "
-          "kind of message to that ID.";
+      traits.assumptions["fifo:" + name] = {"the second message of a payment to " + name + " may be dropped",
+                                            "Two messages of one payment to " + name +
+                                                " have the same MessageDeduplicationId, so only the first is "
+                                                "delivered. If both matter, add the "
+                                                "kind of message to that ID."};
     } else {
       traits.certain_losses["message:" + name] =
           "a message to " + name + " is lost, because another payment has used its MessageDeduplicationId";

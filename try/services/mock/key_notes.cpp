@@ -39,9 +39,10 @@ void add_key_notes(const TrialContext& trial, const Job& job, const ApiCall& cal
   if (!call.ignored_key.empty() && run.is_baseline()) trial.traits.notes.insert(ignored_key_note(call));
   const bool is_stopped_by_key = answer.is_replay || answer.is_key_reused;
   if (is_stopped_by_key && !call.guessed_key.empty())
-    trial.traits.assumptions[call.host.name + " deduplicates requests by " + call.guessed_key] =
+    trial.traits.assumptions["deduplicates:" + call.host.name] = {
+        call.host.name + " deduplicates requests by " + call.guessed_key,
         R"(Check that API's documentation, and set "idempotency_keys" to true or false in its response file, as in --mock ')" +
-        call.host.name + R"(={"idempotency_keys": true}'.)";
+            call.host.name + R"(={"idempotency_keys": true}'.)"};
   // An object in the path keeps its state for good, and so refuses the repeat without any key.
   const bool has_other_guard = call.request.sets || call.rules.unique.value_or("").starts_with("{path.") ||
                                (call.host.is_provider() && !call.appends && !answer.id.empty() &&

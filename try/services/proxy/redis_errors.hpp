@@ -1,4 +1,5 @@
-// The states in which Redis refuses commands. The lists follow the flags that COMMAND INFO shows in Redis 7.
+// The states in which Redis refuses commands. The lists follow the flags that COMMAND INFO shows in
+// Redis 8.8.
 #pragma once
 
 #include "try/core/kind.hpp"
@@ -17,7 +18,8 @@ inline bool needs_redis_memory(const std::string& operation, const std::vector<s
       "GEOSEARCHSTORE GETSET HINCRBY HINCRBYFLOAT HMSET HSET HSETNX INCR INCRBY INCRBYFLOAT LINSERT LMOVE "
       "LPUSH LPUSHX LSET MSET MSETNX PFADD PFMERGE PSETEX RESTORE RPOPLPUSH RPUSH RPUSHX SADD SDIFFSTORE "
       "SET SETBIT SETEX SETNX SETRANGE SINTERSTORE SORT SUNIONSTORE XADD XSETID ZADD ZDIFFSTORE ZINCRBY "
-      "ZINTERSTORE ZRANGESTORE ZUNIONSTORE ",
+      "ZINTERSTORE ZRANGESTORE ZUNIONSTORE ARINSERT ARMSET ARRING ARSET HSETEX INCREX MSETEX VADD "
+      "XIDMPRECORD ",
       operation);
 }
 
@@ -26,7 +28,7 @@ inline bool needs_redis_master(const std::string& operation, const std::vector<s
 }
 
 inline bool needs_redis_data(const std::string& operation, const std::vector<std::string>& /*all*/) {
-  return !is_redis_command_in(" DISCARD ECHO PUBLISH SPUBLISH TIME UNWATCH WATCH ", operation);
+  return !is_redis_command_in(" DISCARD ECHO PUBLISH PUBSUB SPUBLISH TIME UNWATCH WATCH ", operation);
 }
 
 inline constexpr std::array kRedisErrors{

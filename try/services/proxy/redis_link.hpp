@@ -19,9 +19,10 @@ struct RedisLink {
   // A command that has reached the server.
   struct Sent {
     ProxyRequest request{};
-    std::string probed_key{};  // set if the proxy itself asks for this key's lifetime
-    std::string refusal{};     // an injected error, which replaces the server's reply
-    bool is_dry_run = false;   // the proxy itself asks what the script of the request's `sight` does
+    std::string probed_key{};    // set if the proxy itself asks for this key's lifetime
+    std::string refusal{};       // an injected error, which replaces the server's reply
+    bool is_dry_run = false;     // the proxy itself asks what the script of the request's `sight` does
+    bool shows_loading = false;  // it is an INFO that came while the server seems to load its data
   };
 
   RedisLink(const Connection& from, RedisServer& to) : client(from), target(to) {}

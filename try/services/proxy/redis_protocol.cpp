@@ -1,5 +1,7 @@
 #include "try/services/proxy/redis_protocol.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include "try/services/proxy/redis_errors.hpp"
 #include "try/services/proxy/redis_keys.hpp"
 #include "try/services/proxy/redis_login.hpp"
@@ -42,6 +44,11 @@ Task<std::string> RedisProtocol::release_request(ProxyRequest request, std::stri
   const std::string command = resp_command(bytes);
   RedisLink::Sent sent;
   sent.request = std::move(request);
+  // A consumer may ask whether the server is healthy, and must not hear that it is.
+  const ServiceError* const state = injector.server_state(*client_->consumer->run);
+  const bool is_loading = state != nullptr && state->fits == needs_redis_data;
+  if (is_loading && !link_.is_in_multi && (command == "PING" || command == "SCRIPT")) error = state;
+  sent.shows_loading = is_loading && command == "INFO";
   if (error != nullptr) bytes = RedisCommands::refuse(link_, sent, command, *error);
   commands_.follow_publish(link_, bytes, command);
   const bool is_probed = client_->consumer->run->is_baseline();
@@ -60,6 +67,7 @@ std::optional<ProxyResponse> RedisProtocol::response_in(std::string reply) {
     commands_.record_dry_run(sent.request.sight, reply);
     return std::nullopt;
   }
+  if (sent.shows_loading) boost::replace_first(reply, "\nloading:0", "\nloading:1");
   if (sent.request.transcribed) add_redis_result(*sent.request.transcribed, reply);
   ProxyRequest request = commands_.follow_reply(link_, std::move(sent.request), reply);
   if (!sent.probed_key.empty()) {

@@ -102,6 +102,7 @@ class SqliteWatcher : public Service, private ServiceContext {
   Task<> read_store(Snapshot& snapshot) override {
     statements_.read();
     reader_.read(snapshot);
+    access_.read_files(snapshot);
     co_return;
   }
 

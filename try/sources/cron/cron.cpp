@@ -37,9 +37,8 @@ std::string exit_text(const Consumer& consumer) {
 }
 
 bool repeats_first_payment(const History& history, const Run& run) {
-  TrialRow row;
-  judge_end_state(history, run, row);
-  return row.outcome == Outcome::twice && std::ranges::count(row.broken_jobs, 1U) > 0;
+  const RunFinding finding = judge_end_state(history, run).finding;
+  return finding.outcome == Outcome::twice && std::ranges::count(finding.jobs, 1U) > 0;
 }
 
 class CronSource : public Source, private SourceContext {
@@ -49,7 +48,7 @@ class CronSource : public Source, private SourceContext {
     if (const std::string error = period_option(options).error; !error.empty()) loop.refuse(error);
     traits.further.has_period = period_ > Millis(0);
     if (!traits.further.has_period)
-      traits.conditions[kImmediateRerun] =
+      traits.immediate_rerun =
           "Ackboard started the run after a fault at once. If your scheduler waits for the next period, add "
           "that, as in --every 1d.";
     if (!traits.further.has_period)
@@ -411,8 +410,7 @@ class CronSource : public Source, private SourceContext {
   Task<> retry_charge_next_period(Run& run) {
     co_await skip_period(run);
     co_await execute(run);
-    TrialRow row;
-    if (!judge_end_state(history, run, row).empty()) {
+    if (!judge_end_state(history, run).differences.empty()) {
       run.gap = "a kill after the charge (the next period's work hides its result; remove --every)";
       co_return co_await leave_unjudged(run);
     }
@@ -425,17 +423,19 @@ class CronSource : public Source, private SourceContext {
     co_await waiter.idle_for(run, period_);
   }
 
-  // Recurring work may rightly be done for both periods, so any effect is enough.
+  // Recurring work may rightly be done for one period or for both, which only the user knows.
   Task<> miss_execution(Run& run) {
     // A date may follow the clock, so it can drift with each late run.
     if (writes_time_beyond(history, history.fault_free(), 2 * period_))
-      traits.gaps.emplace("a date that is counted from the day of a late run");
+      traits.assumptions["late run:dates"] = {"the dates that a late run writes are right",
+                                              "Count each date from the due date, and not from today."};
     co_await skip_period(run);
     if (traits.has_recurring_work) {
       co_await execute(run);
       if (!is_passed_over(history, *due_.front())) {
-        traits.gaps.emplace(
-            "how much a run makes up for a missed one (the work recurs, so any effect was enough)");
+        traits.assumptions["late run:amount"] = {
+            "a run makes up for a missed one exactly once",
+            "Check that a late run does the work of each period since the last one."};
         co_return co_await leave_unjudged(run);
       }
     }

@@ -25,6 +25,8 @@ constexpr std::array kEnqueuePoints{
                    "after the queue finished {}"}};
 
 constexpr Millis kUsualBlockingPop{2'000};
+constexpr const char* kPausedJobTaken =
+    "some races of one customer (the second worker took over the paused job; lengthen its lease)";
 constexpr const char* kRivalCameLate =
     "some races between two messages for one payment (the second worker took over the paused job; "
     "lengthen its lease)";
@@ -185,8 +187,8 @@ class EnqueueSource : public Source, private SourceContext {
     if (!adds_first) co_await enqueue(job, Form::usual);
     co_await until_taken(run, paused, receiver, has_job);
     if (receiver != paused && has_taken_paused_job(run)) {
-      if (adds_first) traits.gaps.emplace(kPausedJobTaken);
-      if (!adds_first && run.account) run.gap = kPausedJobTaken;
+      if (adds_first) assume_untested_is_safe(kPausedJobTaken, traits.assumptions);
+      if (!adds_first && run.account) run.go_astray(kPausedJobTaken);
       is_job_taken_at_start_ = true;
     }
     co_return receiver;
@@ -201,7 +203,7 @@ class EnqueueSource : public Source, private SourceContext {
     const Condition has_copy = [&] { return named_steps_of_copy(job) > own_steps; };
     const ConsumerPointer receiver = co_await prepare_receiver(run, paused, has_copy);
     if (!receiver) co_return nullptr;
-    if (has_copy() && is_paused_after_claim(run)) run.gap = kRivalCameLate;
+    if (has_copy() && is_paused_after_claim(run)) run.go_astray(kRivalCameLate);
     const std::size_t before = named_steps_of_copy(job);
     const Condition has_rival = [&] { return named_steps_of_copy(job) > before; };
     const bool is_awaited = !job.is_settled;

@@ -349,8 +349,7 @@ const SourceKind Lambda::kKind{
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "reported as a success",
-    .not_tested =
-        "FIFO queues, maxReceiveCount, and whether your deployed mapping has ReportBatchItemFailures",
+    .not_tested = "FIFO queues and maxReceiveCount",
     .advice_on_loss = "Await the work for every record before the handler returns.",
     .advice_on_error =
         "Throw after an error, or list each failed and unprocessed messageId in batchItemFailures and turn "

@@ -73,6 +73,7 @@ LambdaFunction::LambdaFunction(const TrialOptions& options) {
       error = read_function_number(name, value, 10'000, batch_size);
     } else if (name == "ReportBatchItemFailures") {
       reports_failures = value == "true";
+      states_reporting = true;
       if (!reports_failures && value != "false") error = "--function " + name + " must be true or false";
     } else {
       error = "--function has no setting " + name +

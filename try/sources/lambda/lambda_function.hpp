@@ -14,8 +14,9 @@ struct LambdaFunction {
 
   std::uint32_t timeout_seconds = 10, batch_size = 10, retries = 2;
   bool reports_failures = true;
-  std::string runtime;  // AWS's identifier, such as nodejs24.x, or empty
-  std::string error;    // in --function
+  bool states_reporting = false;  // --function has that setting
+  std::string runtime;            // AWS's identifier, such as nodejs24.x, or empty
+  std::string error;              // in --function
 };
 
 // Makes the command start a built-in runtime, if it is empty or only an interpreter. Returns an error.

@@ -106,6 +106,11 @@ LambdaBatch RuntimeApi::successes_in(const HttpRequest& request, const LambdaBat
   std::set<std::string> failures;
   for (const LambdaMessage* const message : batch) failures.insert(message->id);
   if (!is_error) failures = function.failures_in(request.body, failures);
+  if (!is_error && !failures.empty() && !function.states_reporting)
+    traits.assumptions["lambda:ReportBatchItemFailures"] = {
+        "your mapping has ReportBatchItemFailures, without which AWS deletes the messages that the handler "
+        "reports",
+        "Check your template, and add --function ReportBatchItemFailures=true or =false."};
   LambdaBatch successes;
   for (LambdaMessage* const message : batch) {
     Job& job = *message->job;

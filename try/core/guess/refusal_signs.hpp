@@ -1,13 +1,10 @@
-// Without a contract, names tell the record of a refusal from an effect.
+// Names tell the record of a refusal from an effect.
 #pragma once
 
-#include "try/core/guess/expected_state.hpp"
+#include "try/core/guess/change_sum.hpp"
 
 namespace ackboard::trial {
 
-// Whether these changes of a refused payment are bookkeeping, a deduplication record, or say that it failed.
-bool only_records_refusal(const History& history, const StorePlace& place, const PlaceSum& changes,
-                          bool is_shared);
 // Whether the rows say that the payment failed, and have no part of a success. `usual` is a success.
 bool says_payment_failed(const StorePlace& place, const PlaceSum& changes, const PlaceSum& usual);
 // Whether the column may hold money or another quantity that a reversal must cancel.

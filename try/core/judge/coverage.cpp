@@ -1,4 +1,4 @@
-#include "try/core/judge/contract_coverage.hpp"
+#include "try/core/judge/coverage.hpp"
 
 #include <boost/algorithm/string/join.hpp>
 
@@ -57,7 +57,7 @@ Deviations unread_writes(const History& history) {
   Deviations all = standard.uneven(history);
   const auto add = [&](const StorePlace& place, const std::string& reason) {
     if (standard.rule.says(place.name).value_or(!belongs_to_library(place)))
-      all.push_back({Allowance::unread, place, "", reason});
+      all.push_back({Allowance::unread, place, "", Contrast::because(reason)});
   };
   for (const auto& [place, reason] : history.stores.unread)
     add({place.store, place.name.empty() ? place.store : place.name}, reason);
@@ -69,14 +69,14 @@ Deviations unread_writes(const History& history) {
       const bool changes = !habit.step.added.empty() || !habit.step.changed.empty() || habit.step.deleted > 0;
       if (place.store == kMessageStore && 2 * habit.step.rows() > kMostRecordedSends)
         add(place, "a payment has too many of these messages");
-      if (changes && !is_sent(place) && !has_write_point(history, place))
+      if (changes && !is_sent(place) && place.store != kFileStore && !has_write_point(history, place))
         add(place, "it changed without a write at which a fault could be injected");
     }
   }
   return all;
 }
 
-void add_contract_coverage(const TrialOptions& options, const History& history, TrialAnswer& answer) {
+void add_coverage(const TrialOptions& options, const History& history, TrialAnswer& answer) {
   const Standard& standard = *history.baseline.standard;
   constexpr const char* kUnlisted = "tables that the contract's effects do not list";
   Phrases compared, ignored;
@@ -113,6 +113,8 @@ void add_contract_coverage(const TrialOptions& options, const History& history, 
     if (belongs_to_library(row.place) && !standard.rule.says(row.place.name))
       ignored["a queue library's own data"].insert(row.place.name);
   }
+  if (!history.traits.ignored_files.empty())
+    ignored["logs and temporary files"] = history.traits.ignored_files;
   for (const CompareRule::Entry& entry : standard.rule.entries()) {
     if (!entry.is_compared) ignored["by --compare"].insert(entry.pattern);
   }

@@ -1,4 +1,4 @@
-// Says what the comparison without names covered, and which writes it could not check.
+// Says what the comparison covered, and which writes it could not check.
 #pragma once
 
 #include "try/core/compare/standard.hpp"
@@ -7,8 +7,8 @@ namespace ackboard::trial {
 
 // The writes that could not be compared, or that no fault could reach.
 Deviations unread_writes(const History& history);
-// Fills in `compared` and `ignored` for a trial with a contract.
-void add_contract_coverage(const TrialOptions& options, const History& history, TrialAnswer& answer);
+// Fills in `compared` and `ignored`.
+void add_coverage(const TrialOptions& options, const History& history, TrialAnswer& answer);
 bool compares_stores(const Standard& standard);
 
 }  // namespace ackboard::trial

@@ -1,7 +1,9 @@
-#include "try/core/guess/refusal_records.hpp"
+#include "try/core/guess/refusal_signs.hpp"
 
 #include <algorithm>
 #include <cmath>
+
+#include "try/core/guess/names.hpp"
 
 namespace ackboard::trial {
 
@@ -38,26 +40,6 @@ bool says_payment_failed(const StorePlace& place, const PlaceSum& changes, const
     if (is_like_success && !may_count_attempts(place, name)) return false;
   }
   return names_failure && changes.removed == 0;
-}
-
-bool only_records_refusal(const History& history, const StorePlace& place, const PlaceSum& changes,
-                          bool is_shared) {
-  if (!history.baseline.stores) return false;
-  const ExpectedState& state = *history.baseline.stores;
-  const auto& compared = is_shared ? state.shared : state.own;
-  if (!compared.contains(place)) {
-    const auto moves_amount = [&](const auto& column) {
-      return role_of_column(place, column.first) == ColumnRole::amount &&
-             !is_same_number(column.second.net(), 0);
-    };
-    return (is_shared ? state.ignored_shared : state.ignored_own).contains(place) ||
-           !state.rule.says(place.name).value_or(true) || has_word(place.name, kRefusalWords) ||
-           std::ranges::none_of(changes.columns, moves_amount) || says_payment_failed(place, changes, {});
-  }
-  const ExpectedPlace& expected = compared.at(place);
-  if (expected.is_forced) return false;
-  if (expected.is_marker && !state.has_one_effect() && expected.role != PlaceRole::business) return true;
-  return says_payment_failed(place, changes, expected.step);
 }
 
 // A running balance does not add up to 0 after a reversal.

@@ -1,0 +1,48 @@
+#include "try/core/compare/contrast.hpp"
+
+#include <cmath>
+
+#include "try/core/values.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+std::string instead_of(double actual, double usual) {
+  return number_text(actual) + " instead of " + number_text(usual);
+}
+
+std::string counts_text(const Counts& counts) {
+  std::string text;
+  for (const auto& [value, count] : counts) {
+    text += text.empty() ? "" : ", ";
+    text += value == kAnyValue ? "a value" : value == "null" || amount_in(value) ? value : '"' + value + '"';
+    if (count > 1) text += " " + times_text(static_cast<std::uint32_t>(std::lround(count)));
+  }
+  return text.empty() ? "no change" : text;
+}
+
+}  // namespace
+
+std::string Contrast::text() const {
+  const auto rounded = [](double number) { return number_text(std::round(number * 100) / 100); };
+  switch (unit) {
+    case Unit::new_rows:
+      return "new rows: " + instead_of(actual, usual);
+    case Unit::deleted_rows:
+      return "deleted rows: " + instead_of(actual, usual);
+    case Unit::change:
+      if (actual_loss == 0 && usual_loss == 0) return "by " + instead_of(actual, usual);
+      return "up by " + instead_of(actual, usual) + ", down by " + instead_of(actual_loss, usual_loss);
+    case Unit::total:
+      return "a total of " + instead_of(actual, usual);
+    case Unit::days:
+      return "by " + rounded(actual) + " days instead of " + rounded(usual);
+    case Unit::values:
+      return counts_text(actual_values) + " instead of " + counts_text(usual_values);
+    case Unit::none:
+      break;
+  }
+  return reason;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,155 @@
+#include "try/services/file_store.hpp"
+
+#include <filesystem>
+#include <fstream>
+
+#include "io/text/quoted_text.hpp"
+#include "try/process/shared_access.hpp"
+#include "try/process/view/file_tree.hpp"
+#include "try/process/view/view.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+std::string folder_of_consumer() {
+  return View::current() != nullptr ? View::current()->inside(fs::current_path())
+                                    : fs::current_path().string();
+}
+
+// The project itself may lie in the temporary folder.
+bool is_temporary_or_cache(const std::string& path) {
+  const View* const view = View::current();
+  const bool is_of_project = view != nullptr ? view->owns(path) : is_within(path, folder_of_consumer());
+  return is_stateless(path) || boost::contains(path, "/.cache/") ||
+         (!is_of_project && is_within_any(path, {"/tmp", "/var/tmp", "/dev", fs::temp_directory_path()}));
+}
+
+bool is_file_in_view(const std::string& path) {
+  std::error_code missing;
+  return fs::is_regular_file(path_in_view(path), missing);
+}
+
+bool is_of_sqlite(const std::string& path) {
+  constexpr std::string_view kMark = "SQLite format 3";
+  std::string start(kMark.size(), ' ');
+  // Opening a named pipe would block.
+  if (is_file_in_view(path))
+    std::ifstream(path_in_view(path), std::ios::binary).read(start.data(), std::ssize(start));
+  return start == kMark || path.ends_with("-wal") || path.ends_with("-shm") || path.ends_with("-journal");
+}
+
+// An ID or a serial number has digits, and a library gives its temporary files random letters after "tmp".
+std::string form_of_path(const std::string& path) {
+  const std::string folder = folder_of_consumer();
+  fs::path form;
+  for (const fs::path& part :
+       is_within(path, folder) ? fs::path(path).lexically_relative(folder) : fs::path(path)) {
+    const std::string name = part.stem();
+    const std::size_t word = name.find_last_not_of("0123456789");
+    const bool is_numbered = !name.empty() && word + 1 < name.size() &&
+                             (word == name.npos || name[word] == '-' || name[word] == '_');
+    const bool varies = is_numbered || std::ranges::count_if(name, boost::is_digit()) > 2 ||
+                        (name.starts_with("tmp") && name.size() > 7);
+    form /= varies ? "*" + (std::ranges::any_of(part.extension().string(), boost::is_digit())
+                                ? ""
+                                : part.extension().string())
+                   : part.string();
+  }
+  return valid_utf8(form.string());
+}
+
+std::uintmax_t size_in_view(const std::string& path) {
+  std::error_code missing;
+  const std::uintmax_t size = fs::file_size(path_in_view(path), missing);
+  return missing ? 0 : size;
+}
+
+}  // namespace
+
+JobId FileStore::owner_in(std::string_view text) const {
+  const auto is_known = [this](JobId id) {
+    return std::any_of(history.runs.rbegin(), history.runs.rend(), [id](const Run& run) {
+      return std::ranges::count(run.jobs, id, &Job::id) > 0 || (run.account && run.account->id == id);
+    });
+  };
+  return find_id(text, is_known).value_or(0);
+}
+
+// Returns null for a file that is not compared.
+FileStore::File* FileStore::file_at(const std::string& path) {
+  if (const auto known = files_.find(path); known != files_.end()) {
+    known->second.last_run = history.runs.size();
+    return &known->second;
+  }
+  if (path.empty() || is_temporary_or_cache(path) || is_of_sqlite(path)) return nullptr;
+  if (path.ends_with(".log")) {
+    traits.ignored_files.insert(form_of_path(path));
+    return nullptr;
+  }
+  const bool is_there = is_file_in_view(path);
+  File& file = files_[path];
+  file = {form_of_path(path),  owner_in(path),    is_there, is_there, false,
+          history.runs.size(), size_in_view(path)};
+  return &file;
+}
+
+void FileStore::note(const SystemCall& call, bool is_usual) {
+  using Change = SystemCall::Change;
+  if (call.kind != SystemCall::Kind::change_file || call.change == Change::none ||
+      call.change == Change::attributes)
+    return;
+  if (call.change == Change::rename) file_at(fs::path(call.source).lexically_normal());
+  const std::string path = fs::path(call.file).lexically_normal();
+  File* const file = file_at(path);
+  if (file == nullptr && is_usual && call.change == Change::append && !is_stateless(path) &&
+      !path.ends_with(".log") && !is_within(path, folder))
+    traits.ignored_files.insert(
+        form_of_path(folder_of_consumer() + "/" + fs::path(path).filename().string()));
+  if (file == nullptr) return;
+  file->is_appended = file->is_appended || call.change == Change::append;
+  const bool overwrites =
+      call.change == Change::rename || call.change == Change::resize || call.change > Change::append;
+  if (is_usual && overwrites && file->owner == 0 && size_in_view(path) > 0 && !is_of_sqlite(path))
+    traits.uncompared["files:" + file->form] =
+        "each payment overwrites that file, and Ackboard compares no contents";
+}
+
+// A line counts once it is complete.
+void FileStore::read_new_lines(const std::string& path, File& file) {
+  const std::uintmax_t size = size_in_view(path);
+  if (size < file.read_bytes) file.read_bytes = 0;  // another file has taken its place
+  if (size == file.read_bytes) return;
+  std::ifstream text(path_in_view(path), std::ios::binary);
+  text.seekg(static_cast<std::streamoff>(file.read_bytes));
+  for (std::string line; std::getline(text, line) && !text.eof() && file.lines.size() <= kMostSnapshotRows;) {
+    file.read_bytes += line.size() + 1;
+    file.lines.push_back(file.owner != 0 ? file.owner : owner_in(line));
+  }
+}
+
+// A file with a fixed name is created only once, so its presence says nothing about a payment.
+void FileStore::read(Snapshot& snapshot) {
+  std::map<std::string, TableWriter> tables;
+  const auto add = [&](const std::string& name, const char* change, JobId owner) {
+    std::string row;
+    pack_column(row, "change", change);
+    if (owner != 0) pack_column(row, "payment", id_text(owner));
+    tables.try_emplace(name, row_file_).first->second.add(row);
+  };
+  for (auto& [path, file] : files_) {
+    if (traits.sqlite_files.contains(path)) continue;
+    // A file may stay open, but a payment's own one changes only soon after a call.
+    const bool is_recent = file.last_run + 1 >= history.runs.size();
+    if (is_recent) file.is_there = is_file_in_view(path);
+    if (file.is_appended && (is_recent || file.owner == 0)) read_new_lines(path, file);
+    for (const JobId owner : file.lines) add("lines:" + file.form, "appended", owner);
+    if (boost::contains(file.form, "*") && file.is_there != file.was_there)
+      add("files:" + file.form, file.was_there ? "removed" : "created", file.owner);
+  }
+  for (auto& [name, table] : tables) {
+    if (table.is_too_large()) snapshot.unread[{kFileStore, name}] = kTooLarge;
+    if (!table.is_too_large()) snapshot.add({kFileStore, name}, table);
+  }
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,40 @@
+// Presents the files that the consumer changes as tables, so that the comparison treats them like any store.
+// "lines:to_ship.csv" has a row for each appended line, and "files:receipts/*.pdf" one for each file.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "try/live/service.hpp"
+#include "try/process/system_calls.hpp"
+
+namespace ackboard::trial {
+
+class FileStore : private ServiceContext {
+ public:
+  explicit FileStore(const ServiceContext& context) : ServiceContext(context) {}
+
+  // Call this while the call is paused. `is_usual` means that it is part of a payment without a fault.
+  void note(const SystemCall& call, bool is_usual);
+  void read(Snapshot& snapshot);
+
+ private:
+  struct File {
+    std::string form;  // its path for the user, with * for each part that varies
+    JobId owner = 0;   // the payment that its path names
+    bool was_there = false, is_there = false, is_appended = false;
+    std::size_t last_run = 0;  // the number of runs at the latest call that named it
+    std::uintmax_t read_bytes = 0;
+    std::vector<JobId> lines{};  // the payment that each appended line names, or 0
+  };
+
+  File* file_at(const std::string& path);
+  [[nodiscard]] JobId owner_in(std::string_view text) const;
+  void read_new_lines(const std::string& path, File& file);
+
+  std::map<std::string, File> files_;  // by the consumer's path
+  std::shared_ptr<RowFile> row_file_ = std::make_shared<RowFile>();
+};
+
+}  // namespace ackboard::trial
