@@ -131,11 +131,19 @@ class Judge:
             trials.require_module("confluent_kafka")
         if self.arguments.no_contract:
             result = self.series.trial(site, [*self.quick, *self.deploy(handler, site)], accepts=not violation)
+            if violation and result["is_asked"] and asks_about_damage(handler, site):
+                result |= {"verdict": "fail", "note": "The trial only asks about the damaged place."}
         else:
             result = self.try_with_contract(number, handler, bool(violation), site)
         is_right = result["verdict"] == ("fail" if violation else "pass") and not result.get("has_wrong_review")
         return {**result, "is_right": is_right, "source": handler["source"], "is_broken": bool(violation),
                 "note": f"{describe(handler, violation)}. {result.get('note', '')}".strip()}
+
+
+def asks_about_damage(handler, site):
+    """A business table may be named like a log, and its name then gives a question instead of a failure."""
+    output = (site.folder / "output.txt").read_text(errors="replace")
+    return any(f"\n  - {name}" in output for name in contracts.damaged_names(handler))
 
 
 def json_for(site, value):

@@ -238,8 +238,8 @@ class Siblings(Trials):
         self.trial(INCONCLUSIVE, SIBLINGS, "--contract", "{}", *handler("credits", "object", "license"),
                    says=["add to licenses"])
 
-    def test_a_copy_of_each_object_beside_one_credit_is_unclear(self):
-        self.trial(PASS, SIBLINGS, *handler("credits", "purchase", "mirror"), says=["rightly add to credits"])
+    def test_a_copy_of_each_object_beside_one_credit_is_a_question(self):
+        self.trial(INCONCLUSIVE, SIBLINGS, *handler("credits", "purchase", "mirror"), says=["- credits"])
         self.trial(FAIL, SIBLINGS, *CONTRACT, *handler("credits", "purchase", "mirror"))
         self.trial(FAIL, SIBLINGS, *handler("credits", "object", "mirror"), says=["wallets twice"])
 

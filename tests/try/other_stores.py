@@ -134,8 +134,8 @@ class Aws(Trials):
     def test_a_token_deduplicates_a_transaction(self):
         self.endpoint(PASS, "PASS", "token", *KILL)
 
-    def test_an_unclear_difference_is_a_stated_guess(self):
-        self.endpoint(PASS, "PASS.*if payments.* bookkeeping", "countsDeliveries", "--quick")
+    def test_a_counter_of_deliveries_is_a_question(self):
+        self.endpoint(INCONCLUSIVE, "Nothing else went", "countsDeliveries", "--quick")
 
     def test_a_pass_names_an_unread_write(self):
         self.endpoint(PASS, "PASS[^.]* sns", "sendsSms", "--quick", "--skip", "kill,cut,replica,cross,related,second")

@@ -155,7 +155,7 @@ REFUSED_JOB = ("--fault", "fail before the 3rd request of job 1")
 
 CASES = {
     "counted": Case(("--webhook", "/w", "--jobs", "1", "--", "python3", "counted.py"), PASS,
-                    says=("if orders.deliveries is bookkeeping",)),
+                    says=("- orders.deliveries: ",)),
     # The end state.
     **pair("wrong_amount", endpoint("wrong_amount"), says=("499", "999")),
     **pair("two_sellers", endpoint("two_sellers")),
