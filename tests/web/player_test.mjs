@@ -152,7 +152,10 @@ function winWith(level, worker, look) {
     await player.click('next');
     while ((await player.widgets()).some(each => each.name === 'add begin')) continue;  // until the run has begun
     await player.page.keyboard.press('End');
-    await player.wins(level, 3);
+    const shownStars = async () => (await player.widgets()).filter(each => each.name.startsWith('star ')).length;
+    for (const latest = Date.now() + kPatience; Date.now() < latest && await shownStars() < 3;) continue;
+    assert.equal(await shownStars(), 3);
+    assert.equal(await player.stars(level), 0);  // a link's board wins the visitor nothing
     await look(player);
   });
 }
