@@ -47,7 +47,7 @@ def run_example(series, site, words):
         if not NODE_MODULES.exists():
             raise NotInstalled("stripe")
         (site.folder / "node_modules").symlink_to(NODE_MODULES)
-    result = series.trial(site, [site.database() if word == "$DB" else word for word in words])
+    result = series.trial(site, [site.database() if word == "$DB" else word for word in words], accepts=True)
     return judged(result, site, LOSS if "# Lacks " in (LESSONS / words[-1]).read_text() else None)
 
 
