@@ -88,7 +88,7 @@ struct TrialOptions {
   std::chrono::milliseconds watch{0};   // for late work after the fault-free run; the command sets 3 s
   std::chrono::milliseconds budget{0};  // none: 0
   std::string why_real_time;            // set by run_trial(), unless time is skipped or --real-time is given
-  bool means_to_skip = false;           // set by run_trial(): no option keeps the trial in real time
+  bool means_to_skip = false;           // set by run_trial(): a loss of the clock leaves late work in doubt
   bool separates_api_objects = false;   // set by run_trial(): each payment finds the hosts of --mock empty
   std::shared_ptr<BeforeTrial> before =
       std::make_shared<BeforeTrial>();  // each copy of the options shares it

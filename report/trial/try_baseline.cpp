@@ -83,7 +83,8 @@ std::string read_summary(const Json& json, trial::TrialSummary& summary) {
 
 Json trial_summary_json(const trial::TrialSummary& summary) {
   if (summary.source.empty()) return {};
-  return {{"source", summary.source},
+  return {{"version", 2},
+          {"source", summary.source},
           {"failures", known_failures_json(summary.failures)},
           {"checks", summary.checks},
           {"exemptions", summary.exemptions},
@@ -112,6 +113,8 @@ std::string read_known_failures(std::string_view source, trial::KnownFailures& k
   if (report.at("for_baseline").is_null()) return name + " is from a trial that stopped early" + advice;
   if (const std::string member = read_summary(report.at("for_baseline"), known); !member.empty())
     return name + " is damaged in for_baseline." + member + advice;
+  known.has_whole_places =
+      !report.at("for_baseline").contains("version") && !known.checks.contains("--contract");
   if (known.source == source) return "";
   return name + " is from a trial with --" + printable(known.source) + ", but this one has --" +
          std::string(source) + advice;

@@ -25,6 +25,8 @@ Features features_of_workload(WorkloadKind workload) {
     case WorkloadKind::unrelated:
     case WorkloadKind::with_siblings:
       return {Feature::second_event};
+    case WorkloadKind::after_expiry:
+      return {Feature::expiry};
     case WorkloadKind::republished:
       return {Feature::republish};
     case WorkloadKind::with_older:
@@ -34,6 +36,7 @@ Features features_of_workload(WorkloadKind workload) {
     case WorkloadKind::second_run:
     case WorkloadKind::backlog:
     case WorkloadKind::missed_run:
+    case WorkloadKind::more_runs:
     case WorkloadKind::new_work:
       return {Feature::schedule};
     case WorkloadKind::batch:

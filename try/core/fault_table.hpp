@@ -49,6 +49,7 @@ enum class Feature : std::uint8_t {
   unreadable,
   burst,
   schedule,
+  expiry,
 };
 
 enum class Support : char {
@@ -116,6 +117,7 @@ inline constexpr auto kFaultTable = std::to_array<FeatureRow>({
     {Feature::unreadable,     "nnyyNyy-", "", "unreadable", "an unreadable message between good ones"},
     {Feature::burst,          "yyyyyyyn", "", "many payments at once", "many payments at once"},
     {Feature::schedule,       "-------y", "", "second run", "further runs of a scheduled job"},
+    {Feature::expiry,         "yyyyyyy-", "", "expired key", "a redelivery after a key has expired"},
 });
 // clang-format on
 

@@ -484,6 +484,17 @@ constexpr std::array kFaultKinds{
               .spread = Spread::retries,
               .hits_first_point_only = true,
               .form_of = FaultAction::batch_fail},
+    FaultKind{.action = FaultAction::expired_key,
+              .words = {"expired key", "redelivery after a Redis key's end", " received ",
+                        " again after its Redis keys had expired"},
+              .stage = Stage::extras,
+              .workload = WorkloadKind::after_expiry,
+              .skipped_with = FaultAction::republish},
+    FaultKind{.action = FaultAction::more_runs,
+              .words = {"more runs", "the job runs in three more periods", " had finished ",
+                        ", and ran in each of the next three periods"},
+              .workload = WorkloadKind::more_runs,
+              .skipped_with = FaultAction::second_run},
 };
 
 constexpr bool is_indexed_by_action() {

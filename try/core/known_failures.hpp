@@ -57,6 +57,9 @@ struct TrialSummary {
 struct KnownFailures : TrialSummary {
   std::string file;
   bool are_accepted = false;  // --fail-on regression
+  // Up to 0.2, a trial without a contract stored "ledger" for "ledger[kind=debit]", and "/v1/charges" for its
+  // amount.
+  bool has_whole_places = false;
 };
 
 struct BaselineComparison {

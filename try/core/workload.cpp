@@ -56,6 +56,7 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments, std::string_view
       return {{in_turn(payments)}, payments};
     case WorkloadKind::single:
     case WorkloadKind::missed_run:
+    case WorkloadKind::more_runs:
       return {{in_turn(1)}, 1};
     case WorkloadKind::new_work:
       return {{in_turn(1)}, 2};
@@ -96,6 +97,7 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments, std::string_view
     case WorkloadKind::unrelated:
       return {.waves = {first_payment_as(Form::unrelated)}, .target_role = JobRole::unrelated};
     case WorkloadKind::second_run:
+    case WorkloadKind::after_expiry:
       return {.waves = {in_turn(1), in_turn(1)}, .unusual_wave = 1};
     case WorkloadKind::backlog:
       return {{together(2)}, 2};

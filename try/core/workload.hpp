@@ -111,6 +111,8 @@ enum class WorkloadKind : std::uint8_t {
   long_batch,
   missed_run,
   new_work,  // the fault makes the second payment due, so that one is in no wave
+  after_expiry,
+  more_runs,
 };
 
 // `payments` is the number of payments in the fault-free run. A sequence has several messages for one

@@ -215,6 +215,11 @@ Diagnosis diagnosis_of_siblings(const Symptom& seen) {
 }
 
 MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
+  if (seen.has(FaultAction::expired_key) && !seen.repeats_after_redelivery())
+    return Diagnosis{"record_expires", shown::kDeliveries | shown::kWrites,
+                     "The deduplication key in Redis expires while a redelivery can still come.",
+                     "Keep each record for as long as a redelivery can come. " +
+                         std::string(seen.answer.source->retry_window)};
   if (seen.harm == Harm::duplicate_charge) return diagnosis_of_duplicate_request(seen);
   if (seen.has(FaultAction::overlap) && seen.row.faults.size() == 1 && seen.is_in_store())
     return Diagnosis{"unchecked_claim", shown::kReads | shown::kWrites,

@@ -39,6 +39,16 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
   if (seen.has(FaultAction::missed_run) && !seen.is_duplicate())
     return Diagnosis{"missed_run", shown::kDeliveries | shown::kWrites,
                      "The next run does not make up for a missed one.", catch_up};
+  if (seen.has(FaultAction::missed_run) && seen.harm == Harm::duplicate_mail)
+    return Diagnosis{"catch_up_repeats", shown::kDeliveries | shown::kSends,
+                     "The late run sends the same mail once for each period.",
+                     "After a missed run, send each mail only once."};
+  if (seen.is_duplicate() && seen.has(FaultAction::more_runs))
+    return Diagnosis{
+        "still_due", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
+        "Finished work becomes due again in a later period.",
+        "Record that the work is done, and select only what has no such record. If that repeat is "
+        "intended, add --skip \"more runs\"."};
   if (seen.has(FaultAction::new_work))
     return Diagnosis{"work_between_steps", shown::kReads | shown::kWrites,
                      "The steps of a run disagree about work that became due between them.",

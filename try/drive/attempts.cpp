@@ -29,8 +29,8 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, TrialProtecti
   std::optional<SharedClock> clock;
   if (options.setting("real-time").empty() && options.why_real_time.empty()) {
     options.why_real_time = obstacle_to_skipping(options);
-    options.means_to_skip = options.why_real_time.empty();
-    if (options.means_to_skip) options.why_real_time = clock.emplace().error();
+    options.means_to_skip = options.why_real_time.empty() && relies_on_clock(options);
+    if (options.why_real_time.empty()) options.why_real_time = clock.emplace().error();
   }
   TrialOptions in_view = options;
   in_view.protection = &protection;
@@ -43,6 +43,7 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, TrialProtecti
     TrialOptions next = with_time_left(database.options(), start);
     next.interrupted = [&] { return options.interrupted() || database.has_lost_server(); };
     next.separates_api_objects = known.separates_api_objects;
+    if (known.has_timer_work) next.watch = Timeouts::kSlowRelay;
     if (known.rejects_usual_alone) make_first_message_usual(next);
     Attempt attempt = run_attempt(next, known, record);
     if (database.has_lost_server()) return database.failed_answer();

@@ -109,6 +109,8 @@ Task<RunEnd> Driver::send_waves(Run& run) {
   for (std::size_t index = 0; index < run.waves.size(); ++index) {
     const Wave& wave = run.waves[index];
     const std::size_t hits = run.hits;
+    if (index == run.unusual_wave && run.starts_with(FaultAction::expired_key))
+      co_await supervisor.stores.expire_keys();
     begin_wave(run, index);
     co_await send(run, wave);
     run.wave_ends.push_back(run.moments.size());
@@ -129,12 +131,20 @@ Task<RunEnd> Driver::send_waves(Run& run) {
       is_complete = co_await late_work_.wait(source_, run, run.hits > hits || is_interrupted_sequence(run));
     if (run.is_stuck) co_return RunEnd::stopped;
     co_await late_rows_.until_due(run);
-    if (index == 0) co_await waiter.idle_for(run, run.idle_time);
+    if (index == 0 && run.idle_time > Millis(0)) co_await idle(run);
     if (!is_complete && (!options.reviews || index + 1 == run.waves.size())) co_return RunEnd::incomplete;
     if (!is_complete) co_await late_work_.record_missed(run);  // the user may accept the loss
     if (awaits_work && spares_fresh_payment(history, run)) break;
   }
   co_return run.is_blocked ? RunEnd::stopped : RunEnd::finished;
+}
+
+// The source of a scheduled job has already let some periods pass.
+Task<> Driver::idle(Run& run) {
+  const bool is_scheduled = source_has(options, SourceProperty::exits_after_work);
+  const Millis past = is_scheduled ? std::chrono::floor<Millis>(run.skipped) : Millis(0);
+  const Condition cannot_skip = [&] { return !waiter.skipper.is_on() || !run.lost_clock.empty(); };
+  co_await waiter.idle_for(run, std::max(run.idle_time - past, Millis(0)), cannot_skip);
 }
 
 void Driver::begin_wave(Run& run, std::size_t index) {

@@ -19,6 +19,7 @@ class Driver : private SourceContext {
 
  private:
   Task<RunEnd> send_waves(Run& run);
+  Task<> idle(Run& run);
   void begin_wave(Run& run, std::size_t index);
   Task<> send(Run& run, const Wave& wave);
   Task<> stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending);

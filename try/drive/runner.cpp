@@ -1,5 +1,6 @@
 #include "try/drive/runner.hpp"
 
+#include "try/core/compare/expiring_keys.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/judge/checker.hpp"
@@ -76,6 +77,7 @@ class Runner {
     if (!sends_events) further.sends_older_event = !options.setting("older").empty();
     further.dates_sequence = can_share_second(options, Form::listed_1);
     further.dates_older_event = can_share_second(options, Form::older);
+    set_retry_windows(options, events.is_built_in, further);
     further.sums_sequence = options.sequence.contains(Form::sum);
     further.sequence_length =
         static_cast<std::uint32_t>(options.sequence.size() - options.sequence.count(Form::sum));
@@ -219,6 +221,13 @@ class Runner {
       if (needs_faults() && late_rows_.needs_pacing()) {
         known_.has_late_rows = true;
         loop_.fail(TrialEnd::interrupted);  // run_trial() begins again
+      }
+      if (needs_faults()) {
+        const bool has_timer_work = co_await stages_.finds_timer_work();
+        if (has_timer_work) {
+          known_.has_timer_work = known_.has_late_rows = true;
+          loop_.fail(TrialEnd::interrupted);
+        }
       }
       if (needs_faults()) announce_wrong_effects();
       if (needs_faults()) co_await stages_.run_all();

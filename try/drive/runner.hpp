@@ -12,6 +12,7 @@ struct Foreknowledge {
   std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
   std::set<std::string> privileged_commands;
   bool has_late_rows = false;
+  bool has_timer_work = false;  // a payment has an effect after --watch has ended
   bool may_have_slow_relay = true;
   LeftWorkWait left_work_wait = LeftWorkWait::slow_sweeper;
   bool may_lack_tables = true;

@@ -304,7 +304,8 @@ Task<> Stages::control_skipping(const Run& run) {
   if (!loop.is_ok() || skipped <= Timeouts::kLateEffect) co_return;
   // control_period() has shown what a skipped period does to recurring work.
   if (traits.has_recurring_work && run.skipped_after_end == Elapsed(0) &&
-      (run.starts_with(FaultAction::missed_run) || recorder.is_closed(run.jobs.front().id)))
+      (misses_a_run(run) || run.starts_with(FaultAction::more_runs) ||
+       recorder.is_closed(run.jobs.front().id)))
     co_return;
   // A new date can make the work of a scheduled job due again, so the control must reach one too.
   if (source_has(options, SourceProperty::finds_due_work) &&
@@ -337,12 +338,31 @@ Task<> Stages::control_skipping(const Run& run) {
                                " changed the result of a run without faults (" + damage + ")");
 }
 
-Task<std::string> Stages::damage_of_idling(Millis time, bool may_reuse) {
+Task<> Stages::idle_between_payments(Millis time, bool may_reuse) {
   FaultSchedule schedule{workload_of(WorkloadKind::plain, 1)};
   add_fresh_payment(schedule);
   schedule.idle_time = time;
   co_await execute_(schedule, may_reuse);
   co_await count();
+}
+
+// The run lasts longer than the usual wait after a fault, so that it also serves as the control for that.
+Task<bool> Stages::finds_timer_work() {
+  if (!waiter.skipper.is_on() || source_has(options, SourceProperty::exits_after_work) ||
+      options.watch == Millis(0) || options.watch >= Timeouts::kSlowRelay)
+    co_return false;
+  co_await idle_between_payments(Timeouts::kSlowRelay * 11 / 10, false);
+  if (!loop.is_ok()) co_return false;
+  Run& control = history.runs.back();
+  const bool has_skipped = waiter.skipper.is_on() && control.lost_clock.empty();
+  if (has_skipped && shows_timer_work(history, control)) co_return true;
+  leave_out_periodic_changes(history, control);
+  if (!has_skipped || !damage_of_time(history, control).empty()) control.idle_time = Millis(0);
+  co_return false;
+}
+
+Task<std::string> Stages::damage_of_idling(Millis time, bool may_reuse) {
+  co_await idle_between_payments(time, may_reuse);
   if (!loop.is_ok()) co_return "";
   leave_out_periodic_changes(history, history.runs.back());
   co_return without_secrets(options, damage_of_time(history, history.runs.back()));
@@ -367,6 +387,11 @@ Task<> Stages::control_period() {
   history.runs.back().idle_time = Millis(0);  // a shorter skip needs a control of its own
   for (const Job& job : history.runs.back().jobs) recorder.close(job);
   traits.has_recurring_work = true;
+  if (traits.further.repeats_later) co_return;  // the fault "more runs" reports that
+  if (options.fault.empty())
+    traits.assumptions["recurring work"] = {
+        "a finished payment rightly gets more work in later periods",
+        "If the work is due only once, record that it is done, and select only what has no such record."};
   traits.immediate_rerun =
       "Even without a fault, a payment's result changed within " + recovery_text(horizon) + " (" + damage +
       "). So Ackboard kept the period only for a missed run and a kill after a charge. For all faults, let "

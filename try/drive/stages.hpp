@@ -20,6 +20,8 @@ class Stages : private SourceContext {
   Stages(const SourceContext& context, LateWork& late_work, Execute execute)
       : SourceContext(context), late_work_(late_work), execute_(std::move(execute)) {}
 
+  // Whether a payment without faults has an effect after --watch. The trial must then begin again.
+  Task<bool> finds_timer_work();
   Task<> run_all();
   // The serial runs that were planned but not finished.
   [[nodiscard]] std::size_t unfinished() const { return planned_ - done_; }
@@ -35,6 +37,7 @@ class Stages : private SourceContext {
   Task<> repeat_if_lease_was_unknown(std::size_t& run);
   Task<> count();
   Task<> review(std::size_t& run);
+  Task<> idle_between_payments(Millis time, bool may_reuse);
   Task<std::string> damage_of_idling(Millis time, bool may_reuse);
   Task<> control_period();
   Task<> control_skipping(const Run& run);

@@ -33,26 +33,30 @@ std::set<StorePlace> places_where(RowCount way, const Run& run, const std::vecto
   return places;
 }
 
-// A store that still knows the first payment was only cleaned up or archived. A table without a row for each
-// new payment is overwritten or drained.
+// A table without a row for each new payment is overwritten or drained.
 std::set<StorePlace> erased_at_restart(const History& history, const CompareRule& rule,
                                        const std::vector<RowChange>& changes) {
   const Run& first = history.fault_free();
-  const Job& job = first.jobs.front();
   std::set<StorePlace> emptied = places_where(RowCount::fell, first, changes);
-  std::set<std::string> lasting_stores;
-  for (const auto* const rows : {&first.stores.rows, &changes}) {
-    for (const RowChange& row : *rows) {
-      if (!emptied.contains(row.place) && has_id_of(row.after, job)) lasting_stores.insert(row.place.store);
-    }
-  }
   const std::set<StorePlace> refilled = places_where(RowCount::rose, history.runs.back(), changes);
-  const std::set<StorePlace> usual = changed_places(history, {job.id});
+  const std::set<StorePlace> usual = changed_places(history, {first.jobs.front().id});
   std::erase_if(emptied, [&](const StorePlace& each) {
-    return lasting_stores.contains(each.store) || !refilled.contains(each) || !usual.contains(each) ||
+    return !refilled.contains(each) || !usual.contains(each) ||
            role_in(history, rule, each) == PlaceRole::outbox;
   });
   return emptied;
+}
+
+// Such a store may only have been cleaned up or archived.
+bool knows_first_payment(const History& history, const std::string& store,
+                         const std::vector<RowChange>& changes) {
+  const Run& first = history.fault_free();
+  const std::set<StorePlace> emptied = places_where(RowCount::fell, first, changes);
+  const auto has_it = [&](const RowChange& row) {
+    return row.place.store == store && !emptied.contains(row.place) &&
+           has_id_of(row.after, first.jobs.front());
+  };
+  return std::ranges::any_of(first.stores.rows, has_it) || std::ranges::any_of(changes, has_it);
 }
 
 std::set<StorePlace> erased_before_delivery(const History& history, const std::vector<RowChange>& changes) {
@@ -65,7 +69,7 @@ std::set<StorePlace> erased_before_delivery(const History& history, const std::v
 
 }  // namespace
 
-std::string erased_tables_error(const TrialOptions& options, const History& history, const Snapshot& before,
+std::string erased_tables_error(const TrialOptions& options, History& history, const Snapshot& before,
                                 const Snapshot& after) {
   const std::vector<RowChange> changes = changes_between(before, after, {});
   const CompareRule rule(options.setting("compare"));
@@ -73,8 +77,19 @@ std::string erased_tables_error(const TrialOptions& options, const History& hist
   std::vector<std::string> names;
   for (const StorePlace& place :
        is_first ? erased_before_delivery(history, changes) : erased_at_restart(history, rule, changes)) {
-    const bool may_expire = info_at(history, place).is_key_value;
-    if (!may_expire && rule.says(place.name).value_or(true)) names.push_back(place.name);
+    constexpr std::int64_t kShortLifetimeSeconds = 3'600;
+    const PlaceInfo& info = info_at(history, place);
+    if (!rule.says(place.name).value_or(true) ||
+        (info.is_key_value &&
+         (is_first || (info.lifetime_s > 0 && info.lifetime_s <= kShortLifetimeSeconds))))
+      continue;
+    if (info.is_key_value || (!is_first && knows_first_payment(history, place.store, changes))) {
+      history.traits.assumptions["erased:" + place.name] = {
+          "your consumer rightly erases the finished payments in " + place.name,
+          "If it empties that place when it starts, a crash erases the first copy of a duplicate."};
+    } else {
+      names.push_back(place.name);
+    }
   }
   if (names.empty()) return "";
   return (is_first ? "the start of your consumer erased the rows of --setup in "

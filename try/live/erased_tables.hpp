@@ -8,8 +8,9 @@
 namespace ackboard::trial {
 
 // The snapshots are those around the latest run, which had no fault. The first run can lose the rows of
-// --setup, and a later one those of the first run. Returns an empty string if none were erased.
-std::string erased_tables_error(const TrialOptions& options, const History& history, const Snapshot& before,
+// --setup, and a later one those of the first run. Returns an empty string unless a whole database was
+// erased. A part of one, or the keys of Redis, become a question.
+std::string erased_tables_error(const TrialOptions& options, History& history, const Snapshot& before,
                                 const Snapshot& after);
 
 }  // namespace ackboard::trial

@@ -31,6 +31,8 @@ class Service {
   [[nodiscard]] virtual std::string baseline_error() const { return ""; }
   // A store adds its tables, or the reason why it cannot. It must only read.
   virtual Task<> read_store(Snapshot& /*snapshot*/) { co_return; }
+  // A store ends the lifetime of the key that has this row, if the key is one of its own.
+  virtual Task<> expire_key(RowChange /*row*/) { co_return; }
   // A database may run the script of an option itself, and return what its command-line client would print.
   virtual Task<std::optional<std::string>> run_sql(std::string /*script*/) { co_return std::nullopt; }
   // Whether the store reports a request that waits for another one's lock.

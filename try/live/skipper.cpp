@@ -62,15 +62,26 @@ Elapsed time_for_long_steps(const TrialOptions& options, const History& history,
              : Elapsed::max();
 }
 
-// To the consumer, a step past its first deadline is a short pause of its process. Allowing that for a
-// twentieth of the silence so far keeps the number of steps low.
-Elapsed step_to(Elapsed deadline, Elapsed silence, Elapsed long_steps) {
-  const Elapsed longest_pause = silence < long_steps ? kLongestKnownSkip : kLongestSkip;
-  return std::max(std::min<Elapsed>(deadline - trial_now(), kLongestSkip),
-                  std::min(silence / 20, longest_pause));
+// To the consumer, a step past its first deadline is a short pause of its process. Allowing that for a part
+// of the silence so far keeps the number of steps low.
+Elapsed step_to(Elapsed deadline, Elapsed pause) {
+  return std::max(std::min<Elapsed>(deadline - trial_now(), kLongestSkip), pause);
+}
+
+// The values of the options that name the consumer's servers.
+std::vector<std::string> servers_of(const TrialOptions& options) {
+  std::vector<std::string> servers{options.setting("database"), options.setting("emulator")};
+  for (const auto& proxy : options.pairs("proxy")) servers.push_back(proxy.second);
+  std::erase(servers, "");
+  return servers;
 }
 
 }  // namespace
+
+// The lock of a scheduled job can be a file, and only time shows whether it expires.
+bool relies_on_clock(const TrialOptions& options) {
+  return !servers_of(options).empty() || source_has(options, SourceProperty::exits_after_work);
+}
 
 // What a trial writes has dates in the future, so it must end with the trial.
 std::string obstacle_to_skipping(const TrialOptions& options) {
@@ -80,19 +91,15 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
   if (!options.setting("broker").empty())
     return "it skips time only on a broker of its own (leave out --broker)";
   if (!options.setting("start").empty()) return "it cannot give its clock to a consumer of --start";
-  if (options.copy && !options.copy->has_own_servers) return "the copies of --parallel share a server";
-  std::vector<std::pair<std::string, std::string>> servers = options.pairs("proxy");
-  for (const char* const name : {"database", "emulator"}) {
-    if (!options.setting(name).empty()) servers.emplace_back(name, options.setting(name));
-  }
-  const auto is_temporary = [](const auto& server) {
-    return server.second == "temporary" ||
-           (server.first == "database" && server.second.starts_with("temporary:"));
+  const std::vector<std::string> servers = servers_of(options);
+  if (options.copy && !options.copy->has_own_servers && !servers.empty())
+    return "the copies of --parallel share a server";
+  if (!relies_on_clock(options) && !options.setting("unprotected").empty())
+    return "dates in the future would stay in your files (leave out --unprotected)";
+  const auto is_temporary = [](const std::string& server) {
+    return server == "temporary" || server.starts_with("temporary:");
   };
-  // The lock of a scheduled job can be a file, and only time shows whether it expires.
-  if ((!servers.empty() || source_has(options, SourceProperty::exits_after_work)) &&
-      std::ranges::all_of(servers, is_temporary))
-    return "";
+  if (std::ranges::all_of(servers, is_temporary)) return "";
   return "it can skip the waits for leases and retries only on servers of its own (--database temporary, "
          "--proxy redis=temporary)";
 }
@@ -124,7 +131,8 @@ bool Skipper::is_on() {
 // Nothing can take the servers' time back, and an uncorrected wait would now be late by all that was skipped.
 void Skipper::use_real_time(const std::string& reason) {
   if (std::exchange(clock_, nullptr) == nullptr) return;
-  traits.lost_clock = obstacle_ = reason;
+  obstacle_ = reason;
+  if (options.means_to_skip) traits.lost_clock = reason;
   must_restart_ = skipped_time > Elapsed(0) && loop.is_ok();
   if (must_restart_) loop.fail(TrialEnd::interrupted);
 }
@@ -186,7 +194,9 @@ void Skipper::note_failed_skip(Run& run, Elapsed time) {
   time_without_step_ += time;
   if (time_without_step_ < Timeouts::kLateEffect || !run.lost_clock.empty()) return;
   const std::string name = process_name(busy_process_);
-  run.lost_clock = (name.empty() ? "your consumer" : name) + " did not become idle";
+  const std::string reason = (name.empty() ? "your consumer" : name) + " did not become idle";
+  if (!options.means_to_skip) return use_real_time(reason);
+  run.lost_clock = reason;
 }
 
 void Skipper::advance(Run& run, Elapsed step) {
@@ -239,8 +249,11 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
       if (sleepers.are_still()) use_real_time(waits.obstacle);  // unless a process has changed meanwhile
       continue;
     }
+    const Elapsed silence = trial_now() - last_event_at_;
+    const Elapsed longest = silence < long_steps ? kLongestKnownSkip : kLongestSkip;
     const Elapsed step =
-        std::min(step_to(waits.first_deadline, trial_now() - last_event_at_, long_steps), end - trial_now());
+        std::min(step_to(waits.first_deadline, is_alone_ ? silence / 5 : std::min(silence / 20, longest)),
+                 end - trial_now());
     busy_process_ = waits.blocked;
     if (waits.blocked != 0 || step <= Elapsed(0)) {
       co_await loop.changed(Timeouts::kExitPoll);

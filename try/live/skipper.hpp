@@ -13,6 +13,8 @@ class Sleepers;
 
 // Why a trial with these options cannot skip time, or an empty string.
 std::string obstacle_to_skipping(const TrialOptions& options);
+// Whether the trial has a server or a scheduled job. Without the clock, such a trial cannot rule out a lease.
+bool relies_on_clock(const TrialOptions& options);
 
 class Skipper : private TrialContext {
  public:
@@ -74,6 +76,8 @@ class Skipper : private TrialContext {
   Supervisor& supervisor_;
   SharedClock* clock_ = SharedClock::current();
   std::string obstacle_ = options.why_real_time;
+  // An endpoint without a server or a worker has no heartbeat to keep and no queue to poll.
+  bool is_alone_ = !relies_on_clock(options) && source_id(options) == SourceId::webhook;
   bool must_restart_ = false, is_skipping_ = false;
   pid_t busy_process_ = 0;        // the last one that kept the clock from a step
   Elapsed time_without_step_{0};  // the real time in pass() since the last step or event

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ctime>
 
+#include "try/core/compare/expiring_keys.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/values.hpp"
 #include "try/live/older_rows.hpp"
@@ -192,6 +193,15 @@ Task<std::optional<std::string>> StoreWatch::run_sql(std::string script) {
     if (!output) output = co_await service->run_sql(script);
   }
   co_return output;
+}
+
+Task<> StoreWatch::expire_keys() {
+  co_await update();
+  if (run_ == nullptr) co_return;
+  const std::vector<RowChange> rows = expiring_rows(history, *run_);
+  for (const RowChange& row : rows) {
+    for (Service* const service : services_) co_await service->expire_key(row);
+  }
 }
 
 Task<bool> StoreWatch::has_lock_wait() {

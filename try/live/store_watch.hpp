@@ -29,6 +29,8 @@ class StoreWatch : private TrialContext {
   // Returns nothing if no store has run the script.
   Task<std::optional<std::string>> run_sql(std::string script);
   Task<bool> has_lock_wait();
+  // Lets the run's new keys expire, as far as they would while the sender still retries.
+  Task<> expire_keys();
   Task<Snapshot> read();
   // Reads the stores also if --compare ignores them.
   Task<Snapshot> read_all();

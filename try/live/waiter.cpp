@@ -413,9 +413,11 @@ Task<bool> Waiter::tick(Run& run, Patience& patience, Millis limit) {
   co_return consumer != nullptr&& loop.is_ok();
 }
 
-// Late rows in SQLite or in a command's output can come without an event that would show their delay.
+// Late rows in SQLite or in a command's output can come without an event that would show their delay. A watch
+// of minutes outlasts that delay anyway.
 Patience Waiter::idle_patience(Run& run, TimeSink reason) {
-  const bool sees_late_work = traits.sqlite_files.empty() && supervisor_.commands().empty();
+  const bool sees_late_work = (traits.sqlite_files.empty() && supervisor_.commands().empty()) ||
+                              options.watch >= Timeouts::kSlowRelay;
   return {*this, skipper, run, sees_late_work || run.index >= history.fault_free_runs, reason};
 }
 

@@ -106,6 +106,9 @@ void FileStore::note(const SystemCall& call, bool is_usual) {
     traits.ignored_files.insert(
         form_of_path(folder_of_consumer() + "/" + fs::path(path).filename().string()));
   if (file == nullptr) return;
+  if (is_usual && !file->was_there && !boost::contains(file->form, "*") &&
+      history.runs.back().last_delivered > 1 && file->owner == 0 && !file->is_there)
+    file->is_of_later_payment = true;
   file->is_appended = file->is_appended || call.change == Change::append;
   const bool overwrites =
       call.change == Change::rename || call.change == Change::resize || call.change > Change::append;
@@ -142,6 +145,12 @@ void FileStore::read(Snapshot& snapshot) {
     const bool is_recent = file.last_run + 1 >= history.runs.size();
     if (is_recent) file.is_there = is_file_in_view(path);
     if (file.is_appended && (is_recent || file.owner == 0)) read_new_lines(path, file);
+    if (history.runs.size() == 1 && file.is_appended && file.lines.empty() &&
+        size_in_view(path) > file.read_bytes)
+      traits.uncompared["lines:" + file.form] = "what your consumer appends there has no line breaks";
+    if (file.is_of_later_payment && file.is_there && !is_of_sqlite(path))
+      traits.uncompared["files:" + (fs::path(file.form).parent_path() / "*").string()] =
+          "each payment creates a file there whose name has no number";
     for (const JobId owner : file.lines) add("lines:" + file.form, "appended", owner);
     if (boost::contains(file.form, "*") && file.is_there != file.was_there)
       add("files:" + file.form, file.was_there ? "removed" : "created", file.owner);

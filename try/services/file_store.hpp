@@ -26,7 +26,8 @@ class FileStore : private ServiceContext {
     bool was_there = false, is_there = false, is_appended = false;
     std::size_t last_run = 0;  // the number of runs at the latest call that named it
     std::uintmax_t read_bytes = 0;
-    std::vector<JobId> lines{};  // the payment that each appended line names, or 0
+    std::vector<JobId> lines{};        // the payment that each appended line names, or 0
+    bool is_of_later_payment = false;  // it has a fixed form, although a payment after the first created it
   };
 
   File* file_at(const std::string& path);

@@ -68,6 +68,8 @@ bool repeats_finished_job(const History& history, const Run& run) {
   const auto& [action, moment, order] = run.faults.front();
   return action == FaultAction::second_event || action == FaultAction::republish ||
          action == FaultAction::batch || action == FaultAction::second_run ||
+         action == FaultAction::expired_key || action == FaultAction::more_runs ||
+         action == FaultAction::missed_run ||
          (moment.kind == MomentKind::acknowledged && !works_after_ack(history));
 }
 

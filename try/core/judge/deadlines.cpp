@@ -121,13 +121,6 @@ std::vector<LeftWork> work_left_in_stores(const History& history, const Run& run
   return left;
 }
 
-bool writes_time_beyond(const History& history, const Run& run, Millis distance) {
-  return std::ranges::any_of(run.stores.rows, [&](const RowChange& row) {
-    return std::ranges::any_of(times_ahead(history, run, row),
-                               [&](const auto& each) { return each.second > distance; });
-  });
-}
-
 bool outlasts_left_work(const Run& run) {
   if (!run.is_serial() || run.faults.empty() || run.hits == 0 || run.has_hopeless_job() || run.is_next_day)
     return false;

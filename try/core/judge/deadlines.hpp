@@ -15,8 +15,6 @@ struct LeftWork {
 
 // The rows of the run that payments do not leave without a fault.
 std::vector<LeftWork> work_left_in_stores(const History& history, const Run& run);
-// Whether the run writes a time that lies further ahead than this.
-bool writes_time_beyond(const History& history, const Run& run, Millis distance);
 // Whether the run, once it has finished, goes on until that work is due.
 bool outlasts_left_work(const Run& run);
 // Whether the fault gave an error at a step that consumers often retry from a timer.

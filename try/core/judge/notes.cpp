@@ -25,7 +25,10 @@ std::string lifetime_text(Millis time) {
 }
 
 void add_margins(const History& history, TrialAnswer& answer) {
+  const bool has_expiry = std::ranges::any_of(
+      finished_runs(history), [](const Run& run) { return run.starts_with(FaultAction::expired_key); });
   for (const auto& [key, lifetime] : history.traits.expiring_keys) {
+    if (has_expiry && lifetime < std::chrono::seconds(history.traits.further.retry_window_s)) continue;
     const std::string form = with_ids_named(key, history.fault_free().jobs.back().id);
     if (form != key)
       answer.notes.push_back(
@@ -107,9 +110,6 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
     notes.emplace_back(
         "Your idempotency key is derived from message_id, so it will not match if a producer publishes the "
         "payment again with a new message_id.");
-  if (traits.unattributed_requests > 0)
-    notes.push_back("Ackboard did not count " + counted(traits.unattributed_requests, "provider request") +
-                    " that named no payment.");
   if (traits.longest_retry > Timeouts::kWorthANote)
     notes.push_back("A payment returned from a retry queue after " +
                     whole_seconds(traits.longest_retry + Millis(500)) +
@@ -118,10 +118,6 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
     notes.push_back("Messages from this trial remain in " + traits.filled_retry_queue +
                     " and will return to " + traits.shared_queue +
                     ". Purge both queues before the next trial.");
-  if (traits.replica_fails)
-    notes.emplace_back(
-        "A second process of your consumer could not run alongside the first. If you never run two, add "
-        "--replicas 1.");
 }
 
 }  // namespace
@@ -130,12 +126,6 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   const Traits& traits = history.traits;
   const bool commits = std::ranges::count(answer.sights, MomentKind::committed, &Sight::kind) > 0;
   const bool passes = std::ranges::none_of(answer.rows, is_new_failure);
-  const auto blocks = [](const Run& run) { return blocked_job(run) != nullptr; };
-  if (options.setting("strict").empty() && std::ranges::any_of(finished_runs(history), blocks))
-    answer.notes.emplace_back(
-        "An unreadable message holds up good ones: your consumer stops at it, or keeps retrying its batch. "
-        "If that is not your policy, reject or dead-letter that message alone. --strict makes this warning a "
-        "failure.");
   add_observations(history, answer.notes);
   add_margins(history, answer);
   answer.reruns_at_once = !traits.immediate_rerun.empty();

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/compare/account.hpp"
+#include "try/core/compare/expiring_keys.hpp"
 #include "try/core/compare/sequence.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
@@ -274,7 +275,8 @@ std::string reason_for_miss(const History& history, const Run& run, const Source
 bool outweighs_gap(const Run& run, const TrialRow& row) {
   if (row.differs_only_in_dates && row.harms.size() == 1) return false;
   if (run.is_next_day && (run.is_stuck || run.awaits_retry)) return false;  // doubt_unjudged_run() reports it
-  if (run.starts_with(FaultAction::backlog)) return true;  // only the user can tell a digest from a loss
+  if (run.starts_with(FaultAction::expired_key)) return false;  // assume_retry_window() asks about it
+  if (run.starts_with(FaultAction::backlog)) return true;       // only the user can tell a digest from a loss
   return !row.harms.empty();
 }
 
@@ -350,6 +352,10 @@ std::string gap_in(const TrialOptions& options, const History& history, const Ru
   if (run.starts_with(FaultAction::backlog) && row.outcome == Outcome::lost && !run.is_stuck &&
       (row.lacks_only_messages || row.broken_jobs.empty()))
     return "two payments in one run (one mail or change for both is a loss, unless it is a digest)";
+  if (const std::string keys = keys_beyond_known_retries(history, run);
+      !keys.empty() && row.outcome == Outcome::twice)
+    return "a redelivery after the end of " + keys +
+           " (it repeats the work, but your sender may not retry so late)";
   if (run.is_reference()) return gap_in_reference(history, run, row);
   if (run.target_role == JobRole::declined && !run.has_hit() && !run.is_stuck)
     return "a declined charge (your consumer did not request the charge in time)";

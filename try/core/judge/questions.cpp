@@ -2,7 +2,6 @@
 
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
-#include "try/core/compare/batch_messages.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/sequence.hpp"
@@ -12,15 +11,12 @@
 #include "try/core/guess/rating.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/judge/acceptance.hpp"
+#include "try/core/judge/assumptions.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/coverage.hpp"
 #include "try/core/judge/end_state.hpp"
-#include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/message_effects.hpp"
-#include "try/core/judge/progress.hpp"
-#include "try/core/judge/refusals.hpp"
 #include "try/core/judge/regressions.hpp"
-#include "try/core/judge/sibling_state.hpp"
 #include "try/secrets/value_filter.hpp"
 
 namespace ackboard::trial {
@@ -156,29 +152,6 @@ class QuestionList {
   TrialAnswer& answer_;
   std::optional<ValueFilter> filter_;
 };
-
-TrialAssumptions assumptions_of(const TrialOptions& options, const History& history,
-                                const TrialAnswer& answer) {
-  TrialAssumptions all = history.traits.assumptions;
-  for (const std::string& destination : history.baseline.destinations) {
-    const auto has_one = [&](const Run& run) { return has_batch_message(history, run, destination); };
-    if (std::ranges::any_of(finished_runs(history), has_one))
-      all["batch:" + destination] = {
-          "one message to " + destination + " stands for a whole batch",
-          "To test that each payment is covered, put the payments' IDs into the message."};
-  }
-  for (const Run& run : finished_runs(history)) {
-    if (run.went_astray) assume_untested_is_safe(run.gap, all);
-  }
-  for (const Run& run : finished_runs(history)) {
-    if (run.hits == 0 && gap_of(options, history, run) == kUnnamedStepMissed)
-      assume_untested_is_safe(kUnnamedStepMissed, all);
-  }
-  assume_retries(history, *answer.source, all);
-  assume_lost_notifications(history, *answer.source, all);
-  assume_prevented_effects(history, answer, all);
-  return all;
-}
 
 void note_unmatched_entries(const History& history, Deviations all, bool is_complete, TrialAnswer& answer) {
   for (const Run& run : finished_runs(history))

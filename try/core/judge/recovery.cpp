@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "try/core/compare/runs.hpp"
+#include "try/core/judge/acceptance.hpp"
+#include "try/core/judge/end_state.hpp"
 #include "try/core/judge/findings.hpp"
 
 namespace ackboard::trial {
@@ -80,6 +82,16 @@ void leave_out_periodic_changes(History& history, const Run& control) {
     std::erase_if(run.stores.rows,
                   [&](const RowChange& row) { return row.owner == 0 && periodic.contains(row.place); });
   }
+}
+
+bool shows_timer_work(const History& history, const Run& control) {
+  const auto is_work = [&](const Deviation& each) {
+    const bool is_purge = each.column.empty() && (each.lacks_usual || each.action == kDeletedRow);
+    return !is_purge && info_at(history, each.place).lifetime_s == 0 &&
+           (each.owners.contains(control.jobs.front().id) ||
+            (each.owners.contains(0) && !each.lacks_usual && is_damage(history, each)));
+  };
+  return !control.is_stuck && std::ranges::any_of(unaccepted_deviations(history, control), is_work);
 }
 
 std::string damage_of_time(const History& history, const Run& control) {

@@ -15,5 +15,7 @@ std::string recovery_sentences(const History& history, const SourceKind& source)
 void leave_out_periodic_changes(History& history, const Run& control);
 // What is wrong with that run, or an empty string.
 std::string damage_of_time(const History& history, const Run& control);
+// Whether that time has added to the effects of its payment. A purge and a heartbeat are no such work.
+bool shows_timer_work(const History& history, const Run& control);
 
 }  // namespace ackboard::trial

@@ -29,8 +29,7 @@ bool is_missed_point(const KnownFailure& entry) {
   return entry.kind == kind_of_doubt(Doubt::not_hit) && entry.place.starts_with("fault ");
 }
 
-// Up to 0.2, a trial without a contract stored "ledger" for "ledger[kind=debit]", and "/v1/charges" for its
-// amount.
+// See KnownFailures::has_whole_places.
 std::string whole_place(const std::string& place) {
   if (place.starts_with("mail")) return place;
   const std::size_t route = place.rfind('/');
@@ -46,7 +45,7 @@ struct Sighting {
   [[nodiscard]] bool is_of(const TrialOptions& options, const KnownFailure& entry) const {
     return entry.kind == own.kind && std::ranges::count(families, entry.family) > 0 &&
            (matches_stored(options, entry.place, own.place) ||
-            (options.setting("contract").empty() &&
+            (options.known && options.known->has_whole_places &&
              matches_stored(options, entry.place, whole_place(own.place))));
   }
   // An inconclusive entry does not excuse a failure.

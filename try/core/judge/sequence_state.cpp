@@ -59,12 +59,6 @@ bool judge_commands_in_sequence(const History& history, const Run& run, Damages&
 }
 
 void add_sequence_notes(const TrialOptions& options, const History& history, TrialAnswer& answer) {
-  if (const std::set<std::string> names = places_without_superseded(history); !names.empty())
-    answer.notes.push_back(
-        std::string(history.traits.optional_messages.empty() ? "An overtaken" : "An overtaken or absent") +
-        " message added nothing to " + listed({names.begin(), names.end()}) +
-        ". Ackboard accepted that as superseded. If each message must have its effect "
-        "there, count it with --effect.");
   if (history.traits.rejects_usual_alone) {
     answer.notes.emplace_back(
         "Your consumer rejected the usual message when it came alone, so the first message of the sequence "

@@ -1,5 +1,6 @@
 #include "try/core/plan/choices.hpp"
 
+#include "try/core/compare/expiring_keys.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/equivalents.hpp"
 #include "try/core/popped_jobs.hpp"
@@ -110,6 +111,10 @@ bool Choices::can_send(WorkloadKind workload) const {
       return can_.runs_again && batches;
     case WorkloadKind::missed_run:
       return can_.has_period;
+    case WorkloadKind::more_runs:
+      return can_.repeats_later;
+    case WorkloadKind::after_expiry:
+      return can_repeat() && !expiring_rows(history, history.runs.at(history.fault_free_runs - 1)).empty();
     case WorkloadKind::new_work:
       return can_.adds_work && batches;
     case WorkloadKind::batch:

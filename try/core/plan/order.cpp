@@ -51,7 +51,8 @@ std::vector<Candidate> all_single_faults(const Choices& choices) {
 
 bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& options) {
   if (schedule.faults.size() != 1) return false;
-  if (schedule.starts_with(FaultAction::second_run)) return true;
+  if (schedule.starts_with(FaultAction::second_run) || schedule.starts_with(FaultAction::more_runs))
+    return true;
   // A second --enqueue can be work of its own, so it must not hide the worker's failures.
   if (source_has(options, SourceProperty::adds_by_command)) return false;
   return source_has(options, SourceProperty::pulls_work)

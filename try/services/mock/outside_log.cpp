@@ -75,11 +75,15 @@ void OutsideLog::add_call(const ApiCall& call, const ProviderAnswer& answer) {
                   std::to_string(answer.status) +
                   ", because its idempotency key was used for a different request.";
   const bool is_declared = call.rules.effect == ApiEffect::none;
-  if (!call.writes() && !call.request.is_lookup() && !is_declared && history.runs.back().is_baseline())
-    traits.notes.insert(
-        "Ackboard took \"" + call.route_name() + "\" at " + host + " for a " +
-        (call.logs_in ? "login" : "read") +
-        R"(, and did not count it. If it is an effect, set "effect": "once" for it in the response file.)");
+  if (!call.writes() && !call.request.is_lookup() && !is_declared && history.runs.back().is_baseline()) {
+    const std::string route = '"' + call.route_name() + "\" at " + host,
+                      advice = R"(If it is an effect, set "effect": "once" for it in the response file.)";
+    if (call.logs_in) {
+      traits.notes.insert("Ackboard took " + route + " for a login, and did not count it. " + advice);
+    } else {
+      traits.assumptions["reads:" + host + " " + call.route_name()] = {route + " only reads", advice};
+    }
+  }
   const bool is_configured = call.has_response() || call.has_declared_effect();
   if (is_configured || call.host.file.rules.effect == ApiEffect::none || answer.is_refusal) return;
   std::map<std::string, int>& routes = unconfigured_[host];

@@ -224,6 +224,15 @@ Task<> RedisReader::read(Snapshot& snapshot) {
   std::erase_if(snapshot.backlogs, [](const auto& each) { return each.second == nullptr; });
 }
 
+Task<bool> RedisReader::expire(std::string key) {
+  std::vector<Command> commands(2);
+  commands[0] = {"SELECT", database_of_[redis_key_form(key)]};
+  commands[1] = {"PEXPIRE", key, "0"};
+  co_await execute(commands);
+  if (!error_.empty()) connection_.close();
+  co_return error_.empty();
+}
+
 // Before 7.4, Redis responds to HPTTL with an error, and no field can expire.
 Task<std::map<std::string, Millis>> RedisReader::expiring_fields(JobId id) {
   Snapshot unused;

@@ -1,4 +1,4 @@
-// Reads the keys of the Redis databases that the consumer uses, with read commands only.
+// Reads the keys of the Redis databases that the consumer uses. Only expire() changes anything.
 #pragma once
 
 #include "try/live/snapshot.hpp"
@@ -21,6 +21,8 @@ class RedisReader {
   // The time that each hash field has left, if it names the payment and expires. A name reads "KEY (field
   // FIELD)". Call this after read().
   Task<std::map<std::string, Millis>> expiring_fields(JobId id);
+  // Ends the lifetime of a key of the last snapshot. Returns false after an error.
+  Task<bool> expire(std::string key);
 
  private:
   using Writers = std::map<std::string, TableWriter>;  // by the form of their keys

@@ -92,6 +92,23 @@ class AnyProxy : public Service, private ServiceContext {
     }
   }
 
+  // On the user's server, a key that names no payment may be another client's.
+  Task<> expire_key(RowChange row) override {
+    const auto server = std::ranges::find(servers_, row.place.store, &ProxiedServer::name);
+    if (server == servers_.end()) co_return;
+    const std::string key = row.after.at("key");
+    if (!options.started_servers.contains(server->name) && recorder.job_or_account_in(key) == nullptr) {
+      assume_untested_is_safe(
+          "the expiry of " + row.place.name + " (use --proxy " + server->name + "=temporary)",
+          traits.assumptions);
+      co_return;
+    }
+    const bool has_expired = co_await server->redis.reader.expire(key);
+    if (!has_expired)
+      history.runs.back().go_astray("the expiry of " + row.place.name + " (Redis refused it)");
+    if (has_expired) recorder.trace(history.runs.back(), "The Redis key " + row.place.name + " expires.");
+  }
+
  private:
   struct Server : ProxiedServer {
     RedisServer redis;

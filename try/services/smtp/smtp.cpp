@@ -237,7 +237,7 @@ class MailSink : public Service, private ServiceContext {
     if (job != nullptr) {
       ++job->mails;
       job->accepted_mails.push_back({form, recorder.run_of(*job).moments.size(), mail_fields(mail, *job)});
-      if (job->run == 0) {
+      if (job->run == 0 && !recorder.is_closed(job->id)) {
         Copies& copies = first_mails_[std::hash<std::string>()(mail_content(mail))];
         ++copies.count;
         copies.jobs.insert(job->id);

@@ -6,7 +6,6 @@
 
 #include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/deadlines.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/recovery.hpp"
@@ -16,6 +15,7 @@
 #include "try/live/referee.hpp"
 #include "try/services/sql/script_command.hpp"
 #include "try/sources/cron/other_work.hpp"
+#include "try/sources/cron/period_result.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -29,6 +29,7 @@ constexpr std::array kCronPoints{
 
 constexpr Millis kShortestCronInterval{60'000}, kLongestSkippedExecution{600'000};
 constexpr std::size_t kMostStepsOfOnePayment = 500;
+constexpr int kLaterPeriods = 3;
 
 std::string exit_text(const Consumer& consumer) {
   const int status = consumer.wait_status;
@@ -67,6 +68,7 @@ class CronSource : public Source, private SourceContext {
   Task<> open(Run& run) override {
     run.awaits_rows = true;
     given_up_ = 0;
+    began_at_ = trial_unix_time();
     if (run.index <= history.fault_free_runs) co_return;
     const Run& before = history.runs[run.index - 1];
     if (unfinished_work(history, before, true) > 0) co_return;
@@ -91,6 +93,12 @@ class CronSource : public Source, private SourceContext {
         co_await learn_from_execution(run);
       } else if (misses_a_run(run) && due_.front()->number == 1) {
         co_await miss_execution(run);
+      } else if (run.starts_with(FaultAction::more_runs) && due_.front()->number == 1) {
+        co_await execute_until_done(run);
+        co_await execute_in_periods(run, kLaterPeriods);
+        co_await close_first_payment(run);
+      } else if (run.idle_time > Millis(0) && traits.further.has_period && !on_time_) {
+        co_await learn_from_periods(run);
       } else {
         co_await execute_until_done(run);
       }
@@ -357,6 +365,10 @@ class CronSource : public Source, private SourceContext {
                                  ". Check that --setup makes the payment due, and that "
                                  "no lock or record of an earlier run stops this one. If your job runs only "
                                  "once a day, let --setup delete that record");
+    if (!traits.further.has_period && has_dated_key(job))
+      traits.assumptions["late run:key"] = {
+          "a failed run is repeated before the date in its idempotency key changes",
+          "Add the job's period, as in --every 1d, or keep the current date out of the key."};
     if (!traits.charges_name_jobs) {
       traits.gaps.emplace("two payments due in one run (a mail or request names no payment)");
       traits.notes.emplace(
@@ -414,6 +426,11 @@ class CronSource : public Source, private SourceContext {
       run.gap = "a kill after the charge (the next period's work hides its result; remove --every)";
       co_return co_await leave_unjudged(run);
     }
+    co_await close_first_payment(run);
+  }
+
+  // What later executions do for it does not count.
+  Task<> close_first_payment(Run& run) {
     co_await supervisor.stores.keep_changes();
     recorder.close(run.jobs.front());
   }
@@ -423,23 +440,50 @@ class CronSource : public Source, private SourceContext {
     co_await waiter.idle_for(run, period_);
   }
 
-  // Recurring work may rightly be done for one period or for both, which only the user knows.
-  Task<> miss_execution(Run& run) {
-    // A date may follow the clock, so it can drift with each late run.
-    if (writes_time_beyond(history, history.fault_free(), 2 * period_))
-      traits.assumptions["late run:dates"] = {"the dates that a late run writes are right",
-                                              "Count each date from the due date, and not from today."};
-    co_await skip_period(run);
-    if (traits.has_recurring_work) {
+  // Returns in how many of these periods the first payment got a mail or a request.
+  Task<int> execute_in_periods(Run& run, int periods) {
+    int busy_periods = 0;
+    for (; periods > 0 && loop.is_ok(); --periods) {
+      const std::size_t before = sends_of(run.jobs.front());
+      co_await skip_period(run);
       co_await execute(run);
-      if (!is_passed_over(history, *due_.front())) {
-        traits.assumptions["late run:amount"] = {
-            "a run makes up for a missed one exactly once",
-            "Check that a late run does the work of each period since the last one."};
-        co_return co_await leave_unjudged(run);
-      }
+      if (sends_of(run.jobs.front()) > before) ++busy_periods;
     }
+    co_await supervisor.stores.update();
+    co_return busy_periods;
+  }
+
+  // Recurring work comes again at regular times, and a repeat that is a bug need not. Within a day, work may
+  // recur at midnight.
+  Task<> learn_from_periods(Run& run) {
     co_await execute_until_done(run);
+    const int busy_periods = co_await execute_in_periods(run, kLaterPeriods);
+    on_time_.emplace(history, run, began_at_);
+    const std::set<Harm> harms = judge_end_state(history, run).finding.harms;
+    if (busy_periods != 1 || period_ < std::chrono::days(1) ||
+        !(harms.contains(Harm::duplicate_mail) || harms.contains(Harm::duplicate_charge)))
+      co_return;
+    const int further_periods = co_await execute_in_periods(run, kLaterPeriods);
+    traits.further.repeats_later = further_periods == 0;
+  }
+
+  // The payment must end as it does after the same periods without a missed run.
+  Task<> miss_execution(Run& run) {
+    const bool recurs = traits.has_recurring_work && !traits.further.repeats_later;
+    co_await skip_period(run);
+    if (recurs) co_await execute(run);
+    if (recurs && repeats_mail_at_once(history, run.jobs.front()))
+      co_return co_await close_first_payment(run);
+    const bool has_recurred = recurs && !is_passed_over(history, run.jobs.front());
+    if (has_recurred) {
+      co_await execute_in_periods(run, kLaterPeriods - 1);
+    } else {
+      co_await execute_until_done(run);
+      co_await supervisor.stores.update();
+    }
+    if (on_time_)
+      PeriodResult(history, run, began_at_).ask_about(*on_time_, period_, has_recurred, traits.assumptions);
+    if (has_recurred) co_await leave_unjudged(run);
   }
 
   // Only the later payments of this run will count.
@@ -504,11 +548,14 @@ class CronSource : public Source, private SourceContext {
     run.waited = loop.since(run.start);
     const std::string& delay = run.jobs.front().delay = why_work_may_return(history, run);
     if (!delay.empty()) real_patience_ = std::max(Timeouts::kUnknownRelay, options.wait);
-    if (is_unharmed && is_passed_over(history, *due_.front()))
+    const auto has_nothing = [&](const Job* job) { return is_passed_over(history, *job); };
+    if (is_unharmed && std::ranges::all_of(due_, has_nothing))
       Referee(*this, run).stop(RunEnd::locked_out, lockout_text(history, run));
   }
 
   const Millis period_ = period_option(options).time.value_or(Millis(0));
+  std::time_t began_at_ = 0;             // of the current run
+  std::optional<PeriodResult> on_time_;  // of a payment for which no run was missed
   OtherWork other_work_;
   bool has_met_others_ = false;  // the last execution also did such work
   Millis longest_setup_{0};

@@ -31,9 +31,10 @@ bool LastResort::apply(Run& run, const QueueLibrary& library) {
       !library.renews_locks || run.needs_restart() || run.exits > 0 || has_error_in_library(run);
   if (!library.expire.empty() && can_time_out && !needs_recipe_) {
     needs_recipe_ = true;
-    traits.notes.insert(
-        "Your queue did not recover a job by itself within --horizon, so Ackboard let its active jobs time "
-        "out. Check how long a job may stay active, and that your queue's maintenance runs.");
+    traits.assumptions["recovery"] = {
+        "your queue recovers an abandoned job, which it did not do within --horizon",
+        "Ackboard let its active jobs time out. Check how long a job may stay active, and that your queue's "
+        "maintenance runs."};
     // A new worker looks for abandoned jobs at once.
     if (const ConsumerPointer consumer = supervisor.current()) supervisor.kill(*consumer);
     return true;

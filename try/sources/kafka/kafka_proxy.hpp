@@ -54,12 +54,14 @@ class Proxy : private SourceContext {
   Task<bool> settle(Offsets offsets, std::shared_ptr<Transaction> transaction, ConnectionPointer connection);
   std::vector<Job*> jobs_in(const std::vector<Record>& records);
   void count_effect(const Produced& record);
+  void note_reader(const std::string& topic);
 
   Broker& broker_;
   std::size_t polls_without_input_ = 0;  // in a row
   std::map<std::size_t, RunLog> logs_;
   // The results for the batches of idempotent producers. One is null while the broker stores its batch.
   std::map<std::pair<PartitionName, std::string>, Fields> stored_batches_;
+  std::set<std::string> read_topics_;                // by any process of the trial
   std::set<std::string> usual_topics_{input.first};  // the consumer reads a payment there without a fault
 };
 

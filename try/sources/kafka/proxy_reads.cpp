@@ -74,6 +74,7 @@ Task<> Proxy::fill_in_offsets(Fields& group, const Fields& request, ConsumerPoin
     wanted[i].fields["metadata"] = cursor.metadata;
     if (consumer->is_retired) continue;
     cursor.reader = consumer;
+    note_reader(wanted[i].name.first);
     cursor.client = client;
     cursor.asked_at = loop.now();
   }

@@ -101,11 +101,23 @@ std::vector<Job*> Proxy::jobs_in(const std::vector<Record>& records) {
   return jobs;
 }
 
+// One thread can produce a record before another has subscribed to its topic. That record was no effect.
+void Proxy::note_reader(const std::string& topic) {
+  if (!read_topics_.insert(topic).second) return;
+  const std::string destination = "the topic " + topic;
+  if (std::ranges::count(history.baseline.destinations, destination) > 0) return;
+  Run& run = history.runs.back();
+  for (Job& job : run.jobs) {
+    job.message_fields.erase(destination);
+    if (job.messages.erase(destination) > 0 && run.is_baseline()) usual_topics_.insert(topic);
+  }
+}
+
 // A record on a topic that the consumer reads is a retry or a further step. Any other record is an effect.
 void Proxy::count_effect(const Produced& record) {
   const std::string destination = "the topic " + record.topic;
   if (record.job == nullptr) return injector.unnamed_messages.record(destination, record.value);
-  if (record.partition->cursors.front().reader) {
+  if (read_topics_.contains(record.topic)) {
     // A dead-letter topic can have a listener that only logs. A topic that had the payment before is for
     // retries.
     const Run& run = recorder.run_of(*record.job);
