@@ -54,7 +54,9 @@ std::string report_file_conflict(const std::vector<ReportTarget>& targets,
 std::string baseline_conflict(const std::optional<std::string>& baseline, bool fails_on_regression,
                               std::vector<ReportTarget> targets) {
   if (!baseline) return fails_on_regression ? "--fail-on regression needs a --baseline to compare with" : "";
-  std::erase_if(targets, [](const ReportTarget& target) { return target.format->id == ReportKind::json; });
+  std::erase_if(targets, [](const ReportTarget& target) {
+    return target.format->id == ReportKind::json || target.format->id == ReportKind::baseline;
+  });
   return report_file_conflict(targets, {*baseline});
 }
 

@@ -146,6 +146,7 @@ void Gate::print_ending(const std::string& summary, ExitStatus without_baseline)
 std::string Gate::report_text(ReportKind kind) const {
   switch (kind) {
     case ReportKind::json:
+    case ReportKind::baseline:
       return json_text(report_json(report_, films_));
     case ReportKind::junit:
       return junit_report(report_);

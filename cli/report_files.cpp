@@ -35,6 +35,7 @@ const std::vector<ReportFormat>& report_formats() {
       {ReportKind::github, "github", "annotations at the lines of violated goals", FileKind::report, true},
       {ReportKind::csv, "csv", "a row for each measure of each variant"},
       {ReportKind::html, "html", "a page with every result and failure", FileKind::page},
+      {ReportKind::baseline, "baseline", "the known failures of a trial; of scenarios, the JSON report"},
   };
   return formats;
 }

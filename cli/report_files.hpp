@@ -11,7 +11,7 @@
 
 namespace ackboard {
 
-enum class ReportKind : std::uint8_t { json, junit, markdown, github, csv, html };
+enum class ReportKind : std::uint8_t { json, junit, markdown, github, csv, html, baseline };
 
 struct ReportFormat {
   ReportKind id;
@@ -21,7 +21,6 @@ struct ReportFormat {
   bool joins_text = false;           // on standard output it stands among what people read
 };
 
-// json, junit, markdown, github, csv, html.
 const std::vector<ReportFormat>& report_formats();
 
 struct ReportTarget {

@@ -41,9 +41,7 @@ bool keep_questions(const trial::TrialOptions& options, const trial::TrialAnswer
   Json entries = Json::object();
   for (const trial::Question& question : answer.questions) {
     entries.update(entries_json(question));
-    for (const auto& entry : question.entries) {
-      if (entry.second.contains(trial::Allowance::missing)) accepted.accepted_losses.insert(question.place);
-    }
+    if (question.kinds.contains(trial::Allowance::missing)) accepted.accepted_losses.insert(question.place);
   }
   fs::create_directories(path.parent_path(), failed);
   fs::permissions(path.parent_path(), fs::perms::owner_all, failed);
@@ -61,7 +59,8 @@ ExitStatus accept_questions(const trial::TrialOptions& options, ReviewSaver& sav
   const auto age = fs::file_time_type::clock::now() - fs::last_write_time(path, missing);
   if (missing || age > std::chrono::hours(24) || !kept.contains("accept"))
     return report_bad_input(
-        "no trial of this consumer with these options has left questions here. Run the trial first, or "
+        "no trial of this consumer with these options has left questions here, or its code has changed "
+        "since. Run the trial first, or "
         "replace --accept with --review",
         "", Format::text, console);
   const std::string given = options.setting("contract");

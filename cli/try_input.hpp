@@ -28,6 +28,10 @@ struct TryArguments {
   std::vector<std::string> all;         // --all
   std::set<std::string> empty_options;  // the names of the flags whose text is empty
 
+  [[nodiscard]] bool writes(ReportKind kind) const {
+    return std::ranges::any_of(reports, [kind](const ReportTarget& each) { return each.format->id == kind; });
+  }
+
   // --format json is the JSON report on standard output.
   void add_report_of_format() {
     if (format == Format::json)

@@ -6,6 +6,7 @@
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "report/ci/ci_reports.hpp"
+#include "report/trial/try_baseline.hpp"
 #include "report/trial/try_page.hpp"
 #include "report/trial/try_text.hpp"
 #include "report/trial/try_transcript.hpp"
@@ -41,6 +42,8 @@ std::string trial_report_text(const TrialReport& report, ReportKind kind) {
   switch (kind) {
     case ReportKind::json:
       return json_of_trial(report);
+    case ReportKind::baseline:
+      return baseline_of_trial(report.answer.summary);
     case ReportKind::junit:
       return junit_report(findings_of(report));
     case ReportKind::markdown:
@@ -53,6 +56,25 @@ std::string trial_report_text(const TrialReport& report, ReportKind kind) {
       break;
   }
   return html_of_trial(report);
+}
+
+// Lists what a baseline among the reports accepts, or leaves that report out if the trial is incomplete.
+void tell_of_baseline(const trial::TrialAnswer& answer, std::vector<ReportTarget>& targets,
+                      Console& console) {
+  const auto is_short = [](const ReportTarget& each) { return each.format->id == ReportKind::baseline; };
+  if (!can_be_baseline(answer)) {
+    if (std::erase_if(targets, is_short) > 0)
+      console.error << "ackboard: no baseline was written, because the trial did not run all faults\n";
+    return;
+  }
+  const auto target = std::ranges::find_if(targets, [&](const ReportTarget& each) {
+    return each.file != "-" &&
+           (is_short(each) || (each.format->id == ReportKind::json && answer.keeps_going));
+  });
+  if (target == targets.end() || answer.summary.failures.empty()) return;
+  console.out << "\nAs a baseline, " << printable(target->file) << " accepts this, worst first:\n";
+  for (const std::string& each : trial::known_failure_phrases(answer.summary.failures))
+    console.out << paragraph("  - ", printable(each), console.out_style.columns);
 }
 
 // A scenario is meant to be shared, so its "try" member gets no credentials. Returns an error.
@@ -77,7 +99,10 @@ std::string write_shared_board(const std::string& file, const trial::TrialAnswer
 std::string consumer_file(const trial::TrialOptions& options, const TrialBoard& board) {
   if (board.file) return board.file->file;
   for (const std::string& word : options.command) {
-    if (word.find('.') != std::string::npos && is_there(word)) return word;
+    // An interpreter has a name such as python or python3.12.
+    const std::string extension = std::filesystem::path(word).extension();
+    if (extension.size() > 1 && std::isalpha(static_cast<unsigned char>(extension[1])) != 0 && is_there(word))
+      return word;
   }
   return "-";
 }
@@ -107,10 +132,12 @@ ExitStatus report_trial(const TryArguments& arguments, const TrialReport& report
     (fill_standard_output(arguments.reports) ? beside : console).out
         << '\n'
         << solved_text(report.options.setting("exercise"), report.options.command);
-  const std::vector<std::string> unwritten = write_reports(
+  std::vector<ReportTarget> targets =
       reports_sparing_baseline(arguments.reports, arguments.baseline, report.status,
-                               "with --keep-going and without --baseline", console.error),
-      [&](ReportKind kind) { return masked.mask(trial_report_text(report, kind)); }, plain_out);
+                               "with --keep-going and without --baseline", console.error);
+  tell_of_baseline(answer, targets, fill_standard_output(arguments.reports) ? beside : console);
+  const std::vector<std::string> unwritten = write_reports(
+      targets, [&](ReportKind kind) { return masked.mask(trial_report_text(report, kind)); }, plain_out);
   for (const std::string& why : unwritten) report_bad_input(why, "", Format::text, console);
   if (!why_no_board.empty())
     report_bad_input("--write-board wrote nothing: " + why_no_board, "", Format::text, console);

@@ -44,7 +44,9 @@ class Interview : private Review {
     const bool are_effects_right = (has_terminal && !has_other_effects()) || confirm_effects();
     judge();  // an effect can raise a question about a customer's second payment
     for (std::size_t number = 0; const trial::Question& question : answer.questions) {
-      console_.out << "\nQuestion " << ++number << " of " << answer.questions.size() << ": "
+      ++number;
+      if (is_answered(question)) continue;
+      console_.out << "\nQuestion " << number << " of " << answer.questions.size() << ": "
                    << printable(question.place) << '\n'
                    << question_text(question, console_.out_style);
       if (question.is_suggested)
@@ -162,25 +164,31 @@ class Interview : private Review {
 
   void ask(const trial::Question& question) {
     using trial::Allowance;
-    const bool has_several = question.entries.size() > 1 || question.entries.begin()->second.size() > 1;
     const char said = choice(std::string("Is that harmless? (y)es, (n)o, (a)nything but losses") +
-                                 (has_several ? ", (s)ome of it" : ""),
+                                 (question.kinds.size() > 1 ? ", (s)ome of it" : ""),
                              {"yes", "no", "anything", "some"}, 'n');
     if (said == 'a') {
-      for (const Allowance kind : {Allowance::extra, Allowance::different, Allowance::declined})
+      harmless_places_.insert(question.place);
+      for (const Allowance kind : kAnythingButLosses)
         accept(trial::PlacePattern{question.place, trial::kAnyRow}.text(), kind);
     }
-    for (const auto& [entry, kinds] : question.entries) {
-      for (const Allowance kind : kinds) {
-        if (said == 'y' || (said == 'a' && kind == Allowance::unread) ||
-            (said == 's' &&
-             choice("  Accept " + printable(entry) + ": " + trial::name_of(kind) + "? (y)es, (n)o",
-                    {"yes", "no"}, 'n') == 'y'))
-          accept(entry, kind);
-      }
+    for (const Allowance kind : question.kinds) {
+      if (said == 'y' || (said == 'a' && kind == Allowance::unread) ||
+          (said == 's' &&
+           choice("  Accept " + printable(question.entry) + ": " + trial::name_of(kind) + "? (y)es, (n)o",
+                  {"yes", "no"}, 'n') == 'y'))
+        accept(question.entry, kind);
     }
   }
 
+  [[nodiscard]] bool is_answered(const trial::Question& question) const {
+    return harmless_places_.contains(question.place) &&
+           std::ranges::includes(kAnythingButLosses, question.kinds);
+  }
+
+  static constexpr std::array kAnythingButLosses{trial::Allowance::extra, trial::Allowance::different,
+                                                 trial::Allowance::declined};
+  std::set<std::string> harmless_places_;
   Console& console_;
   Json contract_ = json_of(parse_document(options.setting("contract")).root.value());
 };

@@ -313,6 +313,7 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
     return report_bad_input(error, "", arguments.format, plain);
   if (!arguments.all.empty()) return try_all(arguments, plain);
   trial::TrialOptions options = arguments.options;
+  options.keeps_going = options.keeps_going || arguments.writes(ReportKind::baseline);
   if (!arguments.scenario.empty()) options.command.insert(options.command.begin(), arguments.scenario);
   TrialBoard board;
   std::set<std::string> empty_options = arguments.empty_options;

@@ -179,7 +179,11 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
                        retry_limit retry_limit:bug local_times:no_rescue own_retry_swept:bug own_retry_timer
                        two_tables:bug two_listeners two_listeners:bug monthly:today one_second_listed:bug
                        broken_print_runs "broken_csv*" broken_counter_file correct_receipt_file broken_flush_all
-                       broken_invoice_files broken_unseen_work correct_named_pipe refund_updated pings_loading_redis daily_fees)
+                       broken_invoice_files broken_unseen_work correct_named_pipe refund_updated pings_loading_redis daily_fees
+                       broken_timer correct_timer "*_key_of_a_*" broken_short_key_beside_cache broken_expiring_total correct_cached_order broken_flushed_redis
+                       broken_unended_line broken_lettered_files broken_lost_publish broken_parking_hours
+                       "rent_of_*_day" "renewal_*" "mail_for_*" reminder_on_both_sides unrecorded_reminder key_with_date
+                       whole_row job_before_commit "broken_spool*" correct_json_log second_fee)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/applications")

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/join.hpp>
 
+#include "try/diagnosis/steps.hpp"
 #include "try/diagnosis/symptom.hpp"
 #include "try/verdict.hpp"
 
@@ -133,33 +134,12 @@ Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row) {
   }
   const bool is_known = !cause.ids.empty();
   cause.events = events_of_run(row, is_known ? kinds : shown::kAllButReads);
-  // Requests that are shown with their values say more than this summary.
-  const auto is_request = [](const std::string& line) {
-    return line.starts_with("Delivery ") || line.starts_with("Request") || line.starts_with("Payment ");
-  };
-  if (cause.events.size() > 1 && (!is_known || std::ranges::none_of(row.evidence, is_request)))
-    cause.evidence.insert(cause.evidence.begin() + std::min<std::ptrdiff_t>(1, std::ssize(cause.evidence)),
-                          "What happened: " + boost::join(cause.events, "; "));
+  cause.steps = steps_of_run(row);
   if (is_known) return cause;
   cause.ids = {"unknown"};
   cause.text = "No known cause fits this evidence.";
   cause.evidence.insert(cause.evidence.end(), row.requests.begin(), row.requests.end());
   return cause;
-}
-
-std::vector<Cause> causes_of(const TrialAnswer& answer) {
-  std::vector<Cause> causes;
-  for (const TrialRow* const row : failures_of(answer)) {
-    const Cause cause = cause_of_failure(answer, *row);
-    const auto same = std::ranges::find_if(
-        causes, [&](const Cause& each) { return each.text == cause.text && each.fixes == cause.fixes; });
-    if (same == causes.end()) {
-      causes.push_back(cause);
-    } else {
-      same->runs.push_back(row);
-    }
-  }
-  return causes;
 }
 
 }  // namespace ackboard::trial

@@ -26,6 +26,28 @@ bool builds_on(const TrialFault& harder, const TrialFault& simpler) {
           order_in_turn == message_order(simpler));
 }
 
+// 0 if one of its runs needs no interruption, 1 if an error is enough, and 2 if each needs a crash.
+int least_interruption(const Cause& problem) {
+  const auto interruption_in = [](const TrialRow* row) {
+    int most = 0;
+    for (const TrialFault& fault : row->faults) {
+      const FaultKind& kind = kind_of(fault.action);
+      if (kind.makes(Move::cut) || kind.makes(Move::fail)) most = std::max(most, 1);
+      if (kind.makes(Move::kill) || kind.makes(Move::kill_child) || kind.makes(Move::terminate)) most = 2;
+    }
+    return most;
+  };
+  return interruption_in(*std::ranges::min_element(problem.runs, {}, interruption_in));
+}
+
+// A result has a verb for a request, a mail, a message and a delivery, but may leave out a table.
+bool is_named_in_result(const DamagedPlace& damage, const TrialRow& row) {
+  const std::string name = damage.place.substr(0, damage.place.find('['));
+  return row.damage.size() == 1 || damage.stake == Stake::mail || name == "delivery" ||
+         name.find_first_of("/ ") != name.npos ||
+         row.found.find(name.substr(name.find(':') + 1)) != name.npos;
+}
+
 }  // namespace
 
 bool only_repeats(const TrialRow& harder, const TrialRow& simpler) {
@@ -50,6 +72,7 @@ bool is_same_problem(const Cause& one, const TrialRow& its_run, const Cause& oth
 
 std::vector<Cause> problems_of(const TrialAnswer& answer) {
   std::vector<Cause> problems;
+  std::set<DamagedPlace> shown;
   for (const TrialRow* const row : failures_of(answer)) {
     Cause cause = cause_of_failure(answer, *row);
     const auto same = std::ranges::find_if(problems, [&](const Cause& each) {
@@ -57,13 +80,57 @@ std::vector<Cause> problems_of(const TrialAnswer& answer) {
       return is_same_problem(each, *each.runs.front(), cause, *row) ||
              std::ranges::any_of(each.runs, is_repeated);
     });
-    if (same == problems.end()) {
-      problems.push_back(std::move(cause));
+    if (same != problems.end() && std::ranges::includes(shown, row->damage)) {
+      same->runs.push_back(row);
+      continue;
+    }
+    for (const DamagedPlace& each : row->damage) {
+      if (shown.insert(each).second && !is_named_in_result(each, *row))
+        cause.unnamed_damage.push_back(each.place + " (" + each.kind + ")");
+    }
+    problems.push_back(std::move(cause));
+  }
+  std::ranges::stable_sort(problems, {}, [&](const Cause& each) {
+    return std::pair(gravity_of(answer, *each.runs.front()), least_interruption(each));
+  });
+  return problems;
+}
+
+const TrialRow* first_failure(const TrialAnswer& answer) {
+  const std::vector<Cause> problems = problems_of(answer);
+  return problems.empty() ? nullptr : problems.front().runs.front();
+}
+
+std::vector<Cause> causes_of(const TrialAnswer& answer) {
+  std::vector<Cause> causes;
+  std::vector<const TrialRow*> failures = failures_of(answer);
+  std::ranges::stable_partition(failures, std::bind_front(std::equal_to(), first_failure(answer)));
+  for (const TrialRow* const row : failures) {
+    const Cause cause = cause_of_failure(answer, *row);
+    const auto same = std::ranges::find_if(
+        causes, [&](const Cause& each) { return each.text == cause.text && each.fixes == cause.fixes; });
+    if (same == causes.end()) {
+      causes.push_back(cause);
     } else {
       same->runs.push_back(row);
     }
   }
-  return problems;
+  return causes;
+}
+
+std::vector<const TrialRow*> unconfirmed_damage(const TrialAnswer& answer) {
+  std::vector<const TrialRow*> runs = runs_of(answer), open;
+  std::set<DamagedPlace> shown;
+  for (const TrialRow* const row : runs) {
+    if (is_break(row->outcome) || row->is_known) shown.insert(row->damage.begin(), row->damage.end());
+  }
+  std::ranges::stable_sort(runs, {}, [](const TrialRow* row) { return stake_of(*row); });
+  for (const TrialRow* const row : runs) {
+    if (!is_failure(answer) || !is_new_doubt(*row) || std::ranges::includes(shown, row->damage)) continue;
+    shown.insert(row->damage.begin(), row->damage.end());
+    open.push_back(row);
+  }
+  return open;
 }
 
 }  // namespace ackboard::trial

@@ -14,7 +14,11 @@ bool only_repeats(const TrialRow& harder, const TrialRow& simpler);
 bool is_same_problem(const Cause& one, const TrialRow& its_run, const Cause& other,
                      const TrialRow& other_run);
 
-// The worst problem comes first, and begins with first_failure().
+// The worst problem comes first. Of equally bad ones, one that needs no crash does. A run joins a problem
+// only if the problems so far show all of its damage.
 std::vector<Cause> problems_of(const TrialAnswer& answer);
+
+// Beside a failure, the first inconclusive run for each damage that no problem shows.
+std::vector<const TrialRow*> unconfirmed_damage(const TrialAnswer& answer);
 
 }  // namespace ackboard::trial

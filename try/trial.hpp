@@ -89,6 +89,7 @@ struct TrialOptions {
   std::chrono::milliseconds budget{0};  // none: 0
   std::string why_real_time;            // set by run_trial(), unless time is skipped or --real-time is given
   bool means_to_skip = false;           // set by run_trial(): a loss of the clock leaves late work in doubt
+  bool has_timer_work = false;          // set by run_trial(): a payment has an effect after `watch`
   bool separates_api_objects = false;   // set by run_trial(): each payment finds the hosts of --mock empty
   std::shared_ptr<BeforeTrial> before =
       std::make_shared<BeforeTrial>();  // each copy of the options shares it
@@ -199,6 +200,7 @@ struct StoryLine {
   std::string request{};           // its SQL, Redis command or path, without values
   CodeLocation location{};         // where the consumer sent it
   bool is_read = false;            // the request changes and locks nothing
+  bool has_damage = false;         // a request like this one has an effect that the run got wrong
 };
 
 // The trace of a run with the preloads, whose lines have locations.
@@ -314,17 +316,18 @@ struct ObservedEffect {
   std::optional<ContractEffect> entry{};  // if a contract can say it
 };
 
-// The differences in one place that no contract has accepted.
+// A difference that no contract has accepted.
 struct Question {
   struct Case {
     std::string fault;  // empty for a write that could not be checked
     std::vector<std::string> evidence;
   };
-  std::string place;
-  std::vector<Case> cases{};                             // the first run that needs each entry
-  std::map<std::string, std::set<Allowance>> entries{};  // for `accept`
-  bool is_suggested = true;                              // its names suggest that it is harmless
-  std::vector<std::string> lines{};                      // one for each entry and kind
+  std::string place, entry;   // the latter is its key in `accept`
+  std::vector<Case> cases{};  // the first run that shows each kind
+  std::set<Allowance> kinds{};
+  bool is_suggested = true;  // its names suggest that it is harmless
+  bool is_money = false;
+  std::vector<std::string> lines{};  // one for each kind
   std::set<std::string> doubts{};  // its entries in TrialAnswer::doubts; a question about a failure has none
 };
 

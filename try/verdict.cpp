@@ -51,6 +51,10 @@ std::string operation_noun(const TrialAnswer& answer) {
 // "a duplicate charge or a lost message", for all failed runs in `rows`.
 std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& rows) {
   const std::string noun = operation_noun(answer);
+  const auto comes_again = [&](const TrialRow& row) {
+    return row.harms.contains(Harm::never_accepted) &&
+           (row.was_redelivered || !source_has(*answer.source, SourceProperty::hides_deliveries));
+  };
   const std::array<std::pair<Harm, std::string>, 12> phrases{{
       {Harm::duplicate_charge, "a duplicate " + noun},
       {Harm::duplicate_effect, "a duplicate effect"},
@@ -58,7 +62,7 @@ std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& ro
       {Harm::missing_effect, "a missing effect"},
       {Harm::missing_message, "a lost message"},
       {Harm::reversed_charge, answer.source->calls_api ? "a reversed API call" : "a reversed charge"},
-      {Harm::never_accepted, "endless redelivery"},
+      {Harm::never_accepted, std::ranges::any_of(rows, comes_again) ? "endless redelivery" : "a stuck job"},
       {Harm::wrong_state, "a wrong final state"},
       {Harm::duplicate_mail, "a duplicate mail"},
       {Harm::missing_mail, "a lost mail"},
@@ -197,20 +201,19 @@ std::string with_request(std::string sentence, const TrialRow& row) {
 
 }  // namespace
 
+Gravity gravity_of(const TrialAnswer& answer, const TrialRow& row) {
+  return {is_senders_duplicate(row), may_be_harmless(answer, row), stake_of(row), is_crowd_run(answer, row),
+          row.faults.size() != 1};
+}
+
 std::vector<const TrialRow*> failures_of(const TrialAnswer& answer) {
   std::vector<const TrialRow*> failures = runs_of(answer);
   std::erase_if(failures, [](const TrialRow* row) { return !is_new_failure(*row); });
   std::ranges::stable_sort(failures, {}, [&](const TrialRow* row) {
     const bool is_single = row->faults.size() == 1 && !is_crowd_run(answer, *row);
-    return std::tuple(is_senders_duplicate(*row), may_be_harmless(answer, *row), stake_of(*row), !is_single,
-                      !is_single || makes_copy(row->faults.front().action));
+    return std::pair(gravity_of(answer, *row), !is_single || makes_copy(row->faults.front().action));
   });
   return failures;
-}
-
-const TrialRow* first_failure(const TrialAnswer& answer) {
-  const std::vector<const TrialRow*> failures = failures_of(answer);
-  return failures.empty() ? nullptr : failures.front();
 }
 
 const TrialRow* decisive_run(const TrialAnswer& answer) {
@@ -225,7 +228,8 @@ const TrialRow* decisive_run(const TrialAnswer& answer) {
 }
 
 bool is_failure(const TrialAnswer& answer) {
-  return !answer.wrong_effects.empty() || is_weakened(answer) || first_failure(answer) != nullptr;
+  return !answer.wrong_effects.empty() || is_weakened(answer) ||
+         std::ranges::any_of(runs_of(answer), [](const TrialRow* row) { return is_new_failure(*row); });
 }
 
 bool has_only_questions(const TrialAnswer& answer) {
@@ -282,22 +286,28 @@ std::string verdict_line(const TrialAnswer& answer) {
          gone_sentence(answer) + (answer.recovery.empty() ? "" : " " + answer.recovery);
 }
 
-std::string known_failures_text(const std::set<KnownFailure>& failures, std::size_t most) {
-  std::string text;
-  std::size_t damages = 0;
+std::vector<std::string> known_failure_phrases(const std::set<KnownFailure>& failures) {
+  std::multimap<std::pair<bool, Stake>, std::string> phrases;
   for (auto first = failures.begin(), next = first; first != failures.end(); first = next) {
     std::string families;
     for (; next != failures.end() && std::tie(next->is_inconclusive, next->place, next->kind) ==
                                          std::tie(first->is_inconclusive, first->place, first->kind);
          ++next)
       families.append(families.empty() ? "" : "; ").append(next->family);
-    if (++damages > most) continue;
-    text.append(text.empty() ? "" : ", ")
-        .append(first->is_inconclusive ? "inconclusive: " : "")
-        .append(first->place);
+    std::string text = (first->is_inconclusive ? "inconclusive: " : "") + first->place;
     if (!families.empty()) text.append(" ").append(first->kind).append(" (").append(families).append(")");
+    phrases.emplace(std::pair(first->is_inconclusive, first->stake), std::move(text));
   }
-  return damages > most ? text + ", and " + std::to_string(damages - most) + " more" : text;
+  std::vector<std::string> texts;
+  for (auto& each : phrases) texts.push_back(std::move(each.second));
+  return texts;
+}
+
+std::string known_failures_text(const std::set<KnownFailure>& failures, std::size_t most) {
+  std::vector<std::string> phrases = known_failure_phrases(failures);
+  const std::size_t further = phrases.size() - std::min(most, phrases.size());
+  phrases.resize(phrases.size() - further);
+  return boost::join(phrases, ", ") + (further > 0 ? ", and " + std::to_string(further) + " more" : "");
 }
 
 std::string run_name(const TrialAnswer& answer, const TrialRow& row) {
@@ -309,7 +319,8 @@ std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
     return "Your consumer never met this fault. Ackboard killed it after an earlier run, and it did not "
            "start again.";
   if (row.outcome == Outcome::inconclusive &&
-      (row.doubt == Doubt::not_hit || row.miss == Miss::point_not_reached))
+      ((row.doubt == Doubt::not_hit && (row.harms.empty() || row.miss != Miss::not_testable)) ||
+       row.miss == Miss::point_not_reached))
     return "Ackboard could not inject this fault.";
   if (row.exhausts_pool)
     return "Your consumer was killed while a slow database kept many payments waiting for a connection.";

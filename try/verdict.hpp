@@ -8,11 +8,15 @@
 
 namespace ackboard::trial {
 
+// The lower value belongs to the failure that matters more.
+using Gravity = std::tuple<bool, bool, Stake, bool, bool>;
+Gravity gravity_of(const TrialAnswer& answer, const TrialRow& row);
+
 // The runs that fail, without the known failures of a baseline. The worst damage comes first. Of equally bad
 // ones, the easiest to understand does: a crash or a connection reset, then a race, a pair, and the
 // concurrent run.
 std::vector<const TrialRow*> failures_of(const TrialAnswer& answer);
-// The first of them. Returns nullptr if nothing failed.
+// The run that shows the worst problem. Returns nullptr if nothing failed.
 const TrialRow* first_failure(const TrialAnswer& answer);
 
 // Whether a run failed, an effect of the contract is wrong, or the trial demands less than its baseline.
@@ -26,8 +30,9 @@ const TrialRow* decisive_run(const TrialAnswer& answer);
 // "FAIL: 6 of 12 single faults cause a duplicate charge." It is PASS only if the trial ran to its end.
 std::string verdict_line(const TrialAnswer& answer);
 
-// "mail[subject=Receipt] missing (crash; cut of mail), ledger duplicate (concurrent)", with at most so many
-// damages.
+// One phrase for each damage, worst first: "mail[subject=Receipt] missing (crash; cut of mail)".
+std::vector<std::string> known_failure_phrases(const std::set<KnownFailure>& failures);
+// Joins at most so many of those phrases.
 std::string known_failures_text(const std::set<KnownFailure>& failures, std::size_t most = SIZE_MAX);
 
 // The name that --fault accepts, or kCrowdName.
@@ -50,6 +55,9 @@ struct Cause {
   std::vector<std::string> evidence{};  // of that run; with its last requests if the cause is unknown
   std::vector<std::string> ids{};       // of the rules behind `text`, or "unknown". Scripts read them.
   std::vector<std::string> events{};    // the steps of that run which those rules name, in order
+  std::vector<std::string> steps{};     // the story of that run, which is true whatever the cause is
+  std::vector<std::string>
+      unnamed_damage{};  // of a problem: what it adds, as far as `found` does not name it
 };
 Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row);
 // All failures by cause, starting with that of first_failure().

@@ -65,7 +65,8 @@ ReportTarget read_trial_report(const std::string& text) {
   }
   throw CLI::ValidationError(
       "--report",
-      in_quotes(text) + " is not FORMAT=FILE; the formats are json, junit, markdown, github, csv and html");
+      in_quotes(text) +
+          " is not FORMAT=FILE; the formats are json, junit, markdown, github, csv, html and baseline");
 }
 
 // For an error that quotes an argument before all options are known.
@@ -170,7 +171,7 @@ CommandAction declare_try(CLI::App& app) {
   add("--write-board", arguments->board_file, "FILE",
       "Save a scenario with the handler inferred from your consumer");
   add_repeatable(
-      "--report", "json|junit|markdown|github|csv|html=FILE",
+      "--report", "json|junit|markdown|github|csv|html|baseline=FILE",
       "Also write the results to a file (repeatable); - is standard output",
       [arguments](const std::string& text) { arguments->reports.push_back(read_trial_report(text)); });
   options->watch = trial::Timeouts::kWatch;

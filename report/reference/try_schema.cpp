@@ -34,6 +34,7 @@ Json try_schema() {
       {"optional", {{"description", "Whether the message may never come."}, {"type", "boolean"}}},
       {"path", words_schema("The path of the request, instead of the usual one.")},
       {"method", words_schema("The method of the request. The default is POST.")}};
+  members["payload"]["type"].push_back("array");  // the arguments of a task
   members["sequence"].update(
       {{"type", {"array", "string"}},
        {"minItems", 2},

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "io/text/encoding.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "try/verdict.hpp"
 #include "verdict/baseline/baseline.hpp"
@@ -17,7 +18,10 @@ constexpr std::array kExtentFlags{std::pair("several_payments", &trial::Extent::
 
 Json known_failures_json(const std::set<trial::KnownFailure>& failures) {
   Json list = Json::array();
-  for (const trial::KnownFailure& each : failures) {
+  std::vector<trial::KnownFailure> worst_first(failures.begin(), failures.end());
+  std::ranges::stable_sort(worst_first, {},
+                           [](const auto& each) { return std::pair(each.is_inconclusive, each.stake); });
+  for (const trial::KnownFailure& each : worst_first) {
     list.push_back(
         {{"place", valid_utf8(each.place)}, {"kind", each.kind}, {"family", valid_utf8(each.family)}});
     if (each.is_inconclusive) list.back()["inconclusive"] = true;
@@ -91,6 +95,30 @@ Json trial_summary_json(const trial::TrialSummary& summary) {
           {"fingerprints", summary.fingerprints.value_or(trial::Fingerprints())}};
 }
 
+bool can_be_baseline(const trial::TrialAnswer& answer) {
+  const bool has_new_failure =
+      answer.comparison ? !answer.comparison->added.empty() : trial::first_failure(answer) != nullptr;
+  return (answer.keeps_going || !has_new_failure) && trial::why_incomplete(answer).empty() &&
+         !answer.summary.source.empty();
+}
+
+std::string baseline_of_trial(const trial::TrialSummary& summary) {
+  const Json members = trial_summary_json(summary);
+  std::vector<std::string> lines;
+  for (const auto& member : members.items()) {
+    std::string value;
+    if (member.key() == "failures") {
+      for (const Json& each : member.value())
+        value += (value.empty() ? "[\n      " : ",\n      ") + json_line(each);
+    }
+    lines.push_back("    " + json_line(member.key()) + ": " +
+                    (value.empty() ? json_line(member.value()) : value + "\n    ]"));
+  }
+  return "{\n  \"schema_version\": " + std::to_string(kSchemaVersion) +
+         ",\n  \"engine\": " + json_line(kEngine) + ",\n  \"for_baseline\": {\n" + joined(lines, ",\n") +
+         "\n  }\n}\n";
+}
+
 Json comparison_json(const trial::BaselineComparison& comparison) {
   return {{"file", valid_utf8(comparison.file)},
           {"known", known_failures_json(comparison.known)},
@@ -101,7 +129,7 @@ Json comparison_json(const trial::BaselineComparison& comparison) {
 
 std::string read_known_failures(std::string_view source, trial::KnownFailures& known) {
   const std::string name = "the baseline " + in_quotes(known.file),
-                    advice = "; write one with ackboard try --keep-going --report json=FILE";
+                    advice = "; write one with ackboard try --report baseline=FILE";
   const Baseline stored = read_stored_report(known.file);
   if (!stored.fault.empty()) return stored.fault + advice;
   const Json& report = stored.report;

@@ -10,6 +10,11 @@ namespace ackboard {
 Json trial_summary_json(const trial::TrialSummary& summary);
 Json comparison_json(const trial::BaselineComparison& comparison);
 
+// A baseline that lacked some faults would make old bugs look new.
+bool can_be_baseline(const trial::TrialAnswer& answer);
+// The report `baseline`: only what --baseline reads, with one failure on each line and the worst one first.
+std::string baseline_of_trial(const trial::TrialSummary& summary);
+
 // Reads the file that `known` names. `source` is the option that selects this trial's source. Returns an
 // error.
 std::string read_known_failures(std::string_view source, trial::KnownFailures& known);

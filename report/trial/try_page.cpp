@@ -203,7 +203,10 @@ std::string runs_html(const TrialReport& report) {
   std::string html;
   for (const trial::Cause& cause : trial::problems_of(answer))
     html += run_html(report, *cause.runs.front(),
-                     element("p", "Cause: " + cause.text) + list_html(element("h3", "Fix"), cause.fixes));
+                     list_html(element("h3", "Also damaged"), cause.unnamed_damage) +
+                         element("p", "Cause: " + cause.text) + list_html(element("h3", "Fix"), cause.fixes));
+  for (const trial::TrialRow* const row : trial::unconfirmed_damage(answer))
+    html += run_html(report, *row, element("p", "This damage is unconfirmed."));
   if (!html.empty()) return html;
   std::string advice = list_html(element("h3", "Fix"), trial::advice_for(answer));
   if (const trial::TrialRow* const row = trial::decisive_run(answer)) return run_html(report, *row, advice);

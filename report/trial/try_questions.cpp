@@ -40,9 +40,8 @@ Json effects_json(const trial::TrialAnswer& answer) {
 
 Json entries_json(const trial::Question& question) {
   Json entries = Json::object();
-  for (const auto& [entry, kinds] : question.entries) {
-    for (const trial::Allowance kind : kinds) entries[valid_utf8(entry)].push_back(trial::name_of(kind));
-  }
+  for (const trial::Allowance kind : question.kinds)
+    entries[valid_utf8(question.entry)].push_back(trial::name_of(kind));
   return entries;
 }
 

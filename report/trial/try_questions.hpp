@@ -21,7 +21,7 @@ Json questions_json(const trial::TrialAnswer& answer);
 
 // The place, its faults with their rows, and the entries.
 std::string question_text(const trial::Question& question, const Style& style);
-// One line for each question of a trial with a contract: the entries that would accept it.
+// One line for each question of a trial with a contract: the entry that would accept it.
 std::vector<std::string> entry_lines(const trial::TrialAnswer& answer);
 
 }  // namespace ackboard

@@ -309,14 +309,14 @@ std::string json_of_trial(const TrialReport& report) {
                   {"cause", problem.text},
                   {"cause_id", problem.ids.front()},
                   {"fixes", problem.fixes},
+                  {"steps", problem.steps},
                   {"failures", problem.runs.size()}});
     json["problems"].push_back(std::move(entry));
   }
-  // A baseline that lacks some faults would make old bugs look new.
-  const bool has_new_failure =
-      answer.comparison ? !answer.comparison->added.empty() : trial::first_failure(answer) != nullptr;
-  const bool is_whole = (answer.keeps_going || !has_new_failure) && trial::why_incomplete(answer).empty();
-  json["for_baseline"] = is_whole ? trial_summary_json(answer.summary) : Json();
+  json["unconfirmed"] = Json::array();
+  for (const trial::TrialRow* const row : trial::unconfirmed_damage(answer))
+    json["unconfirmed"].push_back(row_json(*row));
+  json["for_baseline"] = can_be_baseline(answer) ? trial_summary_json(answer.summary) : Json();
   if (answer.comparison) json["baseline"] = comparison_json(*answer.comparison);
   json["effects"] = effects_json(answer);
   json["wrong_effects"] = Json::array();
@@ -350,8 +350,11 @@ std::string markdown_of_trial(const TrialReport& report) {
   text += markdown_list("Baseline", baseline_lines(answer));
   for (const trial::Cause& cause : trial::problems_of(answer))
     text += run_line(*cause.runs.front()) + plain_markdown(cause.text) + "\n" +
+            markdown_list("Also damaged", cause.unnamed_damage) + markdown_list("Steps", cause.steps) +
             markdown_list("Where", place_lines(*cause.runs.front())) +
             markdown_list("Evidence", cause.evidence) + markdown_list("Fix", cause.fixes);
+  for (const trial::TrialRow* const row : trial::unconfirmed_damage(answer))
+    text += "\nUnconfirmed:" + run_line(*row);
   if (trial::first_failure(answer) == nullptr) {
     if (const trial::TrialRow* const row = trial::decisive_run(answer))
       text += run_line(*row) + markdown_list("Evidence", row->evidence);

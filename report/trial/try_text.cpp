@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdio>
 
+#include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/trial/try_baseline.hpp"
@@ -61,15 +62,20 @@ std::vector<std::string> name_hints(const TrialRow& row, const trial::SourceKind
   return {"In this name, \"charge\" stands for any write at the provider."};
 }
 
+std::vector<std::string> further_damage(const trial::Cause& problem) {
+  if (problem.unnamed_damage.empty()) return {};
+  return {"Also damaged: " + listed(problem.unnamed_damage) + "."};
+}
+
 class TrialText {
  public:
   TrialText(const TrialAnswer& answer, const Style& style, TrialDetail detail)
       : answer_(answer), style_(style), is_verbose_(detail == TrialDetail::verbose) {}
 
-  // To fit the screen, these go in turn: the ends of long requests and of other causes, most of the evidence,
+  // To fit the screen, these go in turn: the ends of long requests, the other fixes, most of the evidence,
   // the other causes, the notes, and the last problems.
   std::string text() {
-    constexpr std::size_t kLeastEvidence = 2, kMostEvidence = 6, kLinesOfProblems = 30;
+    constexpr std::size_t kLeastEvidence = 2, kMostEvidence = 6, kLinesOfProblem = 30, kLinesOfProblems = 40;
     if (is_verbose_) return joined_blocks({result(), trace(), full_coverage()});
     if (causes().empty() && !answer_.is_one_fault) return result() + brief_coverage();
     most_evidence_ = kMostEvidence;
@@ -77,7 +83,7 @@ class TrialText {
       const std::string whole = joined_blocks({result(), brief_coverage()});
       const bool has_more = problems_.size() > 1 || answer_.comparison;
       return static_cast<std::size_t>(std::ranges::count(whole, '\n')) >
-             (has_more ? kLinesOfProblems : kScreenLines);
+             (has_more ? kLinesOfProblems : kLinesOfProblem);
     };
     is_tight_ = is_too_long();
     while (most_evidence_ > kLeastEvidence && is_too_long()) --most_evidence_;
@@ -121,13 +127,13 @@ class TrialText {
   }
 
   [[nodiscard]] std::string run(const TrialRow& row, const std::string& label,
-                                std::vector<std::string> evidence) const {
+                                std::vector<std::string> evidence, const std::string& story = "") const {
     const std::string name = trial::run_name(answer_, row);
     evidence.resize(std::min(evidence.size(), most_evidence_));
     std::string text = (answer_.is_one_fault ? "Fault" : label) + ": " + name + "\n" +
                        paragraphs("  ", name_hints(row, *answer_.source)) +
-                       paragraphs("  ", {run_explanation(answer_, row)}) + paragraphs("    - ", evidence) +
-                       places(row);
+                       paragraphs("  ", {run_explanation(answer_, row)}) + story +
+                       paragraphs("    - ", evidence) + places(row);
     if (!answer_.is_one_fault)
       text += std::string(name == trial::kCrowdName ? "  Repeat" : "  Trace") + " it: add --fault \"" + name +
               "\"\n";
@@ -150,16 +156,21 @@ class TrialText {
     const TrialRow& row = *problem.runs.front();
     const trial::CodeLine* const line = main_line(row);
     const std::string indent = "      ";
-    std::string text =
-        is_tight_ ? one_line("Also: ", row.found + ".", style_) : paragraphs("Also: ", {row.found + "."});
+    std::string text = paragraphs("Also: ", {row.found + "."});
+    text += paragraphs(indent, further_damage(problem));
     text += indent + "--fault \"" + trial::run_name(answer_, row) + '"' +
             (line == nullptr ? "" : ", at " + printable(line_text(*line))) + "\n";
     if (!shows_other_causes_ || problem.fixes.empty() || problem.text == problems_.front().text) return text;
-    return text + (is_tight_ ? one_line(indent, problem.text, style_) : paragraphs(indent, {problem.text}));
+    return text + paragraphs(indent, {problem.text}) +
+           (is_tight_ ? "" : paragraphs(indent + "Fix: ", problem.fixes));
   }
 
   [[nodiscard]] std::string failure(const trial::Cause& cause, const std::string& label) const {
-    return run(*cause.runs.front(), label, cause.evidence) +
+    std::string story = paragraphs("  ", further_damage(cause));
+    for (std::size_t number = 0;
+         const std::string& step : answer_.is_one_fault ? std::vector<std::string>() : cause.steps)
+      story += paragraphs("    " + std::to_string(++number) + ". ", {step});
+    return run(*cause.runs.front(), label, cause.evidence, story) +
            paragraphs("Cause: ", {cause.text + share_of(cause)}) + paragraphs("Fix: ", cause.fixes);
   }
 
@@ -178,7 +189,19 @@ class TrialText {
     if (shown_problems_ < problems_.size())
       text += "Also: " + counted(problems_.size() - shown_problems_, "further problem") +
               ", which --verbose lists.\n";
-    return text;
+    return text + unconfirmed();
+  }
+
+  [[nodiscard]] std::string unconfirmed() const {
+    std::string text;
+    for (const TrialRow* const row : trial::unconfirmed_damage(answer_))
+      text += paragraphs("Unconfirmed: ", {row->found + "."}) + "      --fault \"" +
+              trial::run_name(answer_, *row) + "\"\n";
+    std::vector<std::string> entries;
+    for (const trial::Question& each : answer_.questions) {
+      if (!each.doubts.empty()) entries.push_back(each.entry);
+    }
+    return text + run_on_list("Open questions", entries, style_);
   }
 
   [[nodiscard]] std::string baseline() const {
@@ -189,16 +212,6 @@ class TrialText {
     return text;
   }
 
-  // A failure hides the inconclusive results, but a baseline accepts them too.
-  [[nodiscard]] std::string open_results() const {
-    constexpr std::size_t kMostPlaces = 2;
-    std::set<trial::KnownFailure> open = answer_.summary.failures;
-    std::erase_if(open, [](const trial::KnownFailure& each) { return !each.is_inconclusive; });
-    if (open.empty()) return "";
-    return " That also accepts what is " +
-           trial::known_failures_text(open, is_verbose_ ? SIZE_MAX : kMostPlaces) + ".";
-  }
-
   [[nodiscard]] std::string hint_after_failure() const {
     const std::string more = "--verbose shows every failure, with all its evidence.";
     if (answer_.is_one_fault || answer_.is_exercise || !answer_.wrong_effects.empty()) return more;
@@ -206,14 +219,11 @@ class TrialText {
       return more + " This trial's report is no baseline, because " + why + ".";
     if (answer_.keeps_going)
       return more +
-             " To accept the failures in this trial's --report json=FILE, run with --baseline FILE --fail-on "
-             "regression." +
-             open_results();
-    if (problems_.empty())
-      return "To accept that, write the baseline again with --keep-going --report json=FILE.";
+             " To accept these failures, write them with --report baseline=FILE, and then run with "
+             "--baseline FILE --fail-on regression.";
+    if (problems_.empty()) return "To accept that, write the baseline again with --report baseline=FILE.";
     return "A failure shortens the trial. " + more +
-           " To run all faults and write a --baseline of known failures, add --keep-going --report "
-           "json=FILE.";
+           " To run all faults and accept the known failures, add --report baseline=FILE.";
   }
 
   [[nodiscard]] std::string questions() const {

@@ -65,7 +65,7 @@ class Applications(unittest.TestCase):
     def test_vendure_repeats_a_payment_and_loses_an_update(self):
         report, services = self.trial(FAIL, "vendure/payment.json"), "node_modules/@vendure/core/dist/service/services"
         self.check_failure(report, "stock_movement twice", "repeated", f"{services}/stock-movement.service.js:140")
-        self.check_failure(report, "stockAllocated changed too little", "wrong",
+        self.check_failure(report, "stockAllocated", "wrong",
                            f"{services}/stock-level.service.js:116")
 
     def test_ghost_records_a_payment_twice(self):

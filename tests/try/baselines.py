@@ -50,6 +50,23 @@ class Gate(Reminders):
         self.assertIn({**LOSS, "family": "fail of mail"}, self.report()["baseline"]["new"])
         self.assertEqual((self.folder / "known.json").read_text(), known)
 
+    def test_a_short_baseline_says_what_it_accepts(self):
+        output = self.ackboard(1, "try", "--report", "baseline=known.json", *self.words("")).stdout
+        self.assertRegex(output, r"known.json accepts this, worst first:\n  - mail\[subject=Reminder\] missing \(crash")
+        known = (self.folder / "known.json").read_text()
+        self.assertIn('\n      {"place":"mail[subject=Reminder]","kind":"missing","family":"crash"}', known)
+        self.assertLess(len(known.splitlines()), 25, known)
+        self.assertNotIn(tempfile.gettempdir() + "/", known)
+        self.trial(0, "", *GATE, "--report", "baseline=known.json")
+        self.trial(1, "keeps_claim", *GATE)
+
+    def test_an_unfinished_trial_writes_no_baseline(self):
+        result = subprocess.run([ACKBOARD, "try", "--report", "baseline=known.json", *self.words("", "--budget", "1ms")],
+                                cwd=self.folder, text=True, timeout=300, capture_output=True)
+        self.assertNotEqual(result.returncode, 0)
+        self.assertIn("no baseline was written", result.stderr)
+        self.assertFalse((self.folder / "known.json").exists())
+
     def test_a_wrong_baseline_is_an_error(self):
         summary = {"source": "webhook", "failures": [], "checks": [], "exemptions": []}
         report = {"schema_version": 2, "engine": "ackboard"}
@@ -64,7 +81,7 @@ class Gate(Reminders):
 class Problems(Reminders):
     def test_a_quick_trial_shows_the_race_beside_the_loss(self):
         output = self.ackboard(1, "try", "--report", "json=report.json", *self.words("races")).stdout
-        self.assertLessEqual(len(output.splitlines()), 30, output)
+        self.assertLessEqual(len(output.splitlines()), 40, output)
         self.assertLessEqual({("kill", "missing"), ("twin", "duplicate")},
                              {(each["action"], each["damage"][0]["kind"]) for each in self.report()["problems"]})
 

@@ -79,7 +79,8 @@ TEST_CASE("a trial that takes long says how far it is", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder leases;
   const Said said = ackboard_try(
-      "--webhook /webhook --jobs 1 --budget 25s -- node tests/try/guests/endpoint.js lease 500 60000",
+      "--webhook /webhook --jobs 1 --real-time --budget 25s -- node tests/try/guests/endpoint.js lease 500 "
+      "60000",
       "ACKBOARD_NO_PROGRESS= LEASES=" + leases.file(""));
   INFO(said.out);
   CHECK(std::regex_search(said.out, std::regex(R"(\[[#.]{20}\] fault [123] of about [0-9]+, [0-9]+ s\n)")));

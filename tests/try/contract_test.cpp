@@ -18,9 +18,7 @@ Shop shop_with(Shop::Design design, const std::string& accepted = "", const std:
 std::string open_entries(const Shop& shop) {
   std::vector<std::string> all;
   for (const Question& question : shop.answer().questions) {
-    for (const auto& [entry, kinds] : question.entries) {
-      for (const Allowance kind : kinds) all.push_back(entry + " " + name_of(kind));
-    }
+    for (const Allowance kind : question.kinds) all.push_back(question.entry + " " + name_of(kind));
   }
   return boost::join(all, ", ");
 }
@@ -274,18 +272,19 @@ TEST_CASE("without a contract, a difference that looks harmless is a question", 
       verdict_line(shop.answer()).ends_with("1 question that only you can answer. Nothing else went wrong."));
 }
 
-TEST_CASE("each entry of a question has a line, and keeps no secret", "[contract]") {
+TEST_CASE("each difference has a question of its own, which keeps no secret", "[contract]") {
   const std::string add = "insert into orders values ('{id}', 1, 'home')";
   Shop shop({"create table orders(id, attempts, note)", add});
   shop.after("insert into orders values ('{id}', 2, 'nowhere')");
-  CHECK(shop.answer().questions.at(0).lines.size() == 2);
+  CHECK(open_entries(shop) == "orders.attempts extra, orders[note=nowhere] different");
+  CHECK(shop.answer().questions.size() == 2);
 
   shop.after(add);
   shop.options.environment = {{"HOOK_TOKEN", "madeUpToken0123456789"}};
   shop.history.runs.back().jobs.front().charges["/hooks/madeUpToken0123456789/alert"].emplace_back();
   const Question question = shop.answer().questions.at(0);
-  CHECK(question.entries.begin()->first == "/hooks/***/alert");
-  CHECK(names_place(shop.history, question.entries.begin()->first, question.place));
+  CHECK(question.entry == "/hooks/***/alert");
+  CHECK(names_place(shop.history, question.entry, question.place));
 }
 
 TEST_CASE("a fault that did not happen as planned is a question", "[contract]") {

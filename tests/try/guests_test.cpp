@@ -101,6 +101,7 @@ TEST_CASE("a lease that a dead copy left is waited for, whatever status says so"
     TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "lease", status, "8000"});
     options.environment = {{"LEASES", folder.file("")}};
     options.fault = "kill after the charge of job 1";
+    options.settings["real-time"] = "true";
     const TrialAnswer answer = run_trial(options);
     INFO(status << ": " << answer.trouble << answer.output);
     CHECK(names_of(answer, Outcome::holds) == Names{"kill after the charge"});
@@ -327,7 +328,7 @@ TEST_CASE("one fault exposes each of these endpoints", "[real]") {
     options.environment.emplace_back("METRICS_PORT", std::to_string(free_port()));
     const TrialAnswer answer = trial_of("keyed", "replica after the charge of job 1");
     CHECK(answer.rows.at(0).outcome == Outcome::inconclusive);
-    CHECK(answer.notes.at(0).find("add --replicas 1") != std::string::npos);
+    CHECK(answer.questions.at(0).entry == "one process");
   }
 }
 

@@ -81,7 +81,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     account, gap, is_next_day, awaits_rows, waves, target, target_role, has_fresh_payment, reference,
     is_blocked, lost_clock, lease_in_queue, wave_ends, waited, stores, end, is_reused, is_unconfirmed,
     went_astray, is_busy, has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control,
-    skipped_after_end, awaited_restart, outage, skipped, story, last_delivered, response, omitted_fields)
+    skipped_after_end, awaited_restart, outage, skipped, story, last_delivered, response, omitted_fields,
+    expired)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)

@@ -130,9 +130,11 @@ TEST_CASE("baseline: a failing trial says what its report would accept, and if i
     return text.find(words) != text.npos;
   };
   CHECK(says("--fail-on regression"));
-  CHECK_FALSE(says("also accepts"));
-  answer.summary.failures.insert({true, "deliveries", "unclear", "crash"});
-  CHECK(says("That also accepts what is inconclusive: deliveries unclear (crash)."));
+  answer.summary.failures = {{true, "deliveries", "unclear", "crash"},
+                             {false, "audit", "duplicate", "crash"},
+                             {false, "users.quota", "duplicate", "crash", {}, Stake::overcharge}};
+  CHECK(known_failures_text(answer.summary.failures, 1) == "users.quota duplicate (crash), and 2 more");
+  CHECK(known_failure_phrases(answer.summary.failures).back() == "inconclusive: deliveries unclear (crash)");
   answer.end = TrialEnd::interrupted;
   CHECK(says("is no baseline, because the trial was interrupted"));
   CHECK_FALSE(says("--fail-on regression"));
@@ -146,6 +148,26 @@ TEST_CASE("baseline: another family, or another damage in the same run, is a reg
       limited.comparison.value().added.contains({false, "/v1/charges", "missing", "rate limit of provider"}));
   CHECK(status_of(doubled) == ExitStatus::goal_missed);
   CHECK(doubled.comparison.value().added.contains({false, "mail[subject=Voucher *]", "missing", "crash"}));
+}
+
+TEST_CASE("baseline: a table stands for each kind of its rows only in a file of version 0.2") {
+  const TemporaryFolder folder;
+  for (const bool is_old : {true, false}) {
+    Json summary = trial_summary_json({"webhook", {{false, "ledger", "duplicate", "crash"}}, {}, {}, {}});
+    if (is_old) summary.erase("version");
+    TrialOptions options;
+    KnownFailures& known = options.known.emplace();
+    known.file = folder.file("known.json");
+    std::ofstream(known.file) << Json{
+        {"schema_version", 2}, {"engine", "ackboard"}, {"for_baseline", summary}};
+    REQUIRE(read_known_failures("webhook", known).empty());
+    TrialRow row;
+    row.outcome = Outcome::twice;
+    row.families = {"crash"};
+    row.damage = {{Stake::effect, "ledger[kind=debit]", "duplicate"}};
+    mark_if_known(options, row);
+    CHECK(row.is_known == is_old);
+  }
 }
 
 TEST_CASE("baseline: a fixed failure is gone, but a skipped one is a regression") {

@@ -169,7 +169,7 @@ class Wording(InFolder):
     def test_the_result_omits_no_table(self):
         (self.folder / "consumer.py").write_text(WALLET)
         output = self.trial(1, "--contract", "{}", *TRIAL, fault="fail before the SQLite write of job 1")
-        self.assertIn("never written to audit_log and never written to orders; wallets differs too.", output)
+        self.assertIn("never written to wallets and never written to audit_log; orders differs too.", output)
         self.assertIn("If a difference is harmless, review it: ackboard try", output)
 
     def test_a_command_has_the_contract_on_one_line_and_without_secrets(self):

@@ -34,8 +34,10 @@ class Screen(unittest.TestCase):
 
     def test_a_failure_fits_one_screen(self):
         output = self.trial(1, *HOOK, "--jobs", "1", *NAIVE)
-        self.assertLessEqual(len(output.splitlines()), 24, output)
+        self.assertLessEqual(len(output.splitlines()), 30, output)
         self.assertRegex(output, r"(?s)^FAIL.*webhook_naive.py:14.*--fault .*\nCause: .*\nFix: ")
+        self.assertRegex(" ".join(output.split()), r"2\. Your consumer asks the provider .*naive.py:14\] 3\. .* "
+                         r"4\. Ackboard kills .* 5\. The sender delivers payment 1 \(the 2nd time\)\. 6\. .*:14\] -")
 
     def test_verbose_text_and_json_have_the_standing_limits(self):
         self.assertIn("outages", self.trial(0, "--verbose", *CRASH, *FIXED))

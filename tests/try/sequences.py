@@ -30,7 +30,7 @@ class BuiltIn(Trials):
     def test_a_late_create_must_not_reopen_the_order(self):
         self.trial(1, "shopify overwrites", *SHOPIFY)
         self.assertEqual(self.faults("lost"), {"sequence order 2-1", "sequence repeat 1-2-1"})
-        self.assertIn("added nothing to changes", self.trial(0, "shopify logs", *SHOPIFY, *STRICT))
+        self.assertIn("adds nothing to changes", self.trial(3, "shopify logs", *SHOPIFY, *STRICT))
 
     def test_refunds_must_add_up(self):
         self.assertIn("300 instead of 700", self.trial(1, "refunds books_once", *REFUNDS, "--quick"))

@@ -91,6 +91,9 @@ class KafkaGroups(Trials):
     def test_a_resent_batch_counts_once(self):
         self.check(PASS, "fail before the charge", "--topics", "approved", *groups("resends", "no-key"))
 
+    def test_a_record_that_precedes_its_reader_is_no_effect(self):
+        self.check(PASS, "kill before the charge", "--topics", "approved", *groups("resends", "late-reader"))
+
     def test_each_group_has_its_own_offset(self):
         self.check(PASS, "kill before the 2nd charge", *groups("two-groups", "no-key"))
 

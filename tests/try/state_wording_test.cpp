@@ -34,7 +34,12 @@ TEST_CASE("a failure names the payment, the place and both values", "[wording]")
   CHECK(found_after_repeat({"create table pots(name primary key, balance); insert into pots values ('a', 0), "
                             "('b', 0)",
                             "update pots set balance = balance + iif(name = 'a', 9.99, -9.99)"}) ==
-        "pots.balance changed too much (by 29.97 instead of 19.98)");
+        "pots.balance credited 3 times for 2 payments: 29.97 instead of 19.98");
+  const Shop::Design quota{"create table users(id primary key, quota)",
+                           "update users set quota = quota + 500 where id = '{id}'",
+                           "insert into users values ('{id}', 100)"};
+  CHECK(found_after_repeat(quota) == "payment 1 credited twice: 1,000 instead of 500 in users.quota");
+  CHECK(found_after(quota, "") == "payment 1 never credited: 0 instead of 500 in users.quota");
   Shop shop(orders("status = 'paid'"));
   shop.after_decline(orders("status = 'paid'").handler);
   CHECK(shop.row().found == "payment 1 declined, but written to orders.status");

@@ -47,8 +47,8 @@ TEST_CASE("a failure that may be harmless is not the first one") {
     row.is_acceptable = true;
   }
   CHECK(first_failure(answer) == &answer.rows.back());
-  answer.questions = {{"audit_log", {{answer.rows[1].name, {}}}},
-                      {"ledger", {{answer.rows[0].name, {}}}, {}, false}};
+  answer.questions = {{"audit_log", "audit_log", {{answer.rows[1].name, {}}}},
+                      {"ledger", "ledger", {{answer.rows[0].name, {}}}, {}, false}};
   CHECK(first_failure(answer) == &answer.rows.front());
 }
 
@@ -120,9 +120,9 @@ TEST_CASE("failures are grouped by cause, and the first fix is that of the first
   answer.rows.front().clues[Clue::no_key];
   const std::vector<Cause> causes = causes_of(answer);
   REQUIRE(causes.size() == 2);
-  CHECK(causes[0].runs.size() == 2);
-  CHECK(advice_for(answer).at(0).starts_with("In Celery, set acks_late"));
-  CHECK(advice_for(answer).at(1).starts_with("Send an Idempotency-Key"));
+  CHECK(causes[1].runs.size() == 2);  // the duplicate needs no crash
+  CHECK(advice_for(answer).at(0).starts_with("Send an Idempotency-Key"));
+  CHECK(advice_for(answer).at(1).starts_with("In Celery, set acks_late"));
 }
 
 TEST_CASE("each harm gets its advice, whatever the text of the finding is") {

@@ -493,8 +493,13 @@ constexpr std::array kFaultKinds{
     FaultKind{.action = FaultAction::more_runs,
               .words = {"more runs", "the job runs in three more periods", " had finished ",
                         ", and ran in each of the next three periods"},
-              .workload = WorkloadKind::more_runs,
-              .skipped_with = FaultAction::second_run},
+              .workload = WorkloadKind::more_runs},
+    FaultKind{.action = FaultAction::expired_later,
+              .words = {"expired key later", "the same after up to three days", " received ",
+                        " again after its longer-lived Redis keys had expired too"},
+              .stage = Stage::extras,
+              .workload = WorkloadKind::after_expiry,
+              .skipped_with = FaultAction::republish},
 };
 
 constexpr bool is_indexed_by_action() {

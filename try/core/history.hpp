@@ -150,6 +150,9 @@ struct FaultSchedule : Workload {
            });
   }
   [[nodiscard]] bool has_sequence() const { return !faults.empty() && !faults[0].order.empty(); }
+  [[nodiscard]] bool ends_keys() const {
+    return !faults.empty() && kind_of(faults[0].action).workload == WorkloadKind::after_expiry;
+  }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
   [[nodiscard]] bool is_lockstep() const { return starts_with(FaultAction::lockstep); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
@@ -213,6 +216,7 @@ struct Run : FaultSchedule {
   std::vector<std::size_t> wave_ends;  // the number of moments after each wave
   std::vector<StoryLine> story;
   StoreChanges stores;
+  std::set<StorePlace> expired;          // the Redis keys whose lifetime Ackboard has ended
   std::map<std::string, double> totals;  // how much each --state that prints one number changed in this run
   std::uint32_t last_delivered = 0, exits = 0;      // a job's number; how often the consumer exited by itself
   std::size_t hits = 0, moments_at_hit = 0;         // the faults injected so far, and the events until then

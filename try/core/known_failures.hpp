@@ -39,6 +39,7 @@ struct KnownFailure {
   std::string place, kind;
   std::string family;  // "crash", "concurrent" or "fail of mail"; empty for a doubt about the whole trial
   Extent extent{};     // it is no part of the failure's identity
+  Stake stake = Stake::effect;  // it only orders a list, and is not stored
 
   [[nodiscard]] auto identity() const { return std::tie(is_inconclusive, place, kind, family); }
   bool operator<(const KnownFailure& other) const { return identity() < other.identity(); }

@@ -162,6 +162,7 @@ enum class FaultAction : std::uint8_t {
   batch_outage,
   expired_key,
   more_runs,
+  expired_later,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -246,7 +247,7 @@ struct FurtherFaults {
   bool sums_sequence = false;  // only its totals are compared, with those of Form::sum
   bool runs_again = false;     // a scheduler starts the consumer, whether or not work is due
   bool has_period = false;     // it does so at the times of --every
-  bool repeats_later = false;  // without a fault, exactly one later run has repeated a mail or a charge
+  bool repeats_later = false;  // without a fault, exactly one later run has repeated an effect
   bool adds_work = false;      // --setup can make a payment due in the middle of a run
   bool dates_sequence = false, dates_older_event = false;  // the messages have a time in whole seconds
   std::int64_t retry_window_s = 0,

@@ -35,17 +35,18 @@ MaybeDiagnosis diagnosis_of_race(const Symptom& seen) {
 }
 
 MaybeDiagnosis diagnosis_of_order(const Symptom& seen) {
-  if (seen.has(FaultAction::early_event) && !seen.shows(Clue::kept_record)) return std::nullopt;
+  if (seen.has(FaultAction::early_event) && !(seen.shows(Clue::kept_record) && seen.shows(Clue::skipped)))
+    return std::nullopt;
   if (seen.has(FaultAction::early_event))
     return Diagnosis{"newer_event_ignored", shown::kDeliveries | shown::kWrites,
                      "The newer event is ignored after an older one for the same payment.",
                      "Deduplicate by the payment's ID together with the event type."};
   if (!seen.is_in_store() || seen.shows(Clue::own_error)) return std::nullopt;
-  if (seen.has_two_copies() && seen.passes_with(FaultAction::late_event))
-    return Diagnosis{
-        "state_check_race", shown::kDeliveries | shown::kReads | shown::kWrites,
-        "Another event for the payment comes between the check of its state and the write.",
-        "Put the check into the write, as in UPDATE ... WHERE, or hold a lock from one to the other."};
+  if (seen.has_two_copies() && seen.is_spared_by(FaultAction::late_event))
+    return Diagnosis{"state_check_race", shown::kDeliveries | shown::kReads | shown::kWrites,
+                     "Another event for the payment comes between the check of its state and the write.",
+                     "Lock the row when you read it (SELECT ... FOR UPDATE), or put the check into the "
+                     "write, as in UPDATE ... WHERE."};
   return Diagnosis{"older_event_wins", shown::kDeliveries | shown::kWrites,
                    "An older event is applied after a newer one.",
                    "Do not assume that events arrive in order. Check each event's type, and let the status "

@@ -72,6 +72,13 @@ struct Symptom {
              other.outcome == Outcome::twice && Symptom{answer, other, harm}.effect() == effect();
     });
   }
+  // Whether a run with this workload spares the place of the worst damage.
+  [[nodiscard]] bool is_spared_by(FaultAction workload) const {
+    return std::ranges::any_of(answer.rows, [&](const TrialRow& other) {
+      return other.faults.front().action == workload && other.outcome != Outcome::inconclusive &&
+             (row.damage.empty() ? other.damage.empty() : !other.damage.contains(*row.damage.begin()));
+    });
+  }
   // Whether this action does no harm at the same point, or anywhere if it has no point.
   [[nodiscard]] bool passes_with(FaultAction action) const {
     return std::ranges::any_of(answer.rows, [&](const TrialRow& other) {

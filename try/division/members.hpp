@@ -22,9 +22,9 @@ inline auto members_of(Run& run) {
   return all_members<Run>(
       static_cast<FaultSchedule&>(run), run.index, run.start, run.jobs, run.account, run.gap, run.reference,
       run.is_blocked, run.is_reused, run.is_next_day, run.is_ungated, run.is_watched, run.is_busy, run.waited,
-      run.moments, run.wave_ends, run.story, run.stores, run.totals, run.last_delivered, run.exits, run.hits,
-      run.moments_at_hit, run.is_duplicating, run.is_stalled, run.outage, run.is_stuck, run.trouble,
-      run.response, run.reused_key, run.awaits_retry, run.had_ack_timeout, run.has_lost_replica,
+      run.moments, run.wave_ends, run.story, run.stores, run.expired, run.totals, run.last_delivered,
+      run.exits, run.hits, run.moments_at_hit, run.is_duplicating, run.is_stalled, run.outage, run.is_stuck,
+      run.trouble, run.response, run.reused_key, run.awaits_retry, run.had_ack_timeout, run.has_lost_replica,
       run.gave_up_early, run.absorbed_error, run.end, run.is_unconfirmed, run.went_astray, run.skipped,
       run.horizon, run.lost_clock, run.lease_in_queue, run.awaited_restart, run.skipped_after_end);
 }

@@ -43,7 +43,7 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, TrialProtecti
     TrialOptions next = with_time_left(database.options(), start);
     next.interrupted = [&] { return options.interrupted() || database.has_lost_server(); };
     next.separates_api_objects = known.separates_api_objects;
-    if (known.has_timer_work) next.watch = Timeouts::kSlowRelay;
+    next.has_timer_work = known.has_timer_work;
     if (known.rejects_usual_alone) make_first_message_usual(next);
     Attempt attempt = run_attempt(next, known, record);
     if (database.has_lost_server()) return database.failed_answer();

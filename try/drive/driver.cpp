@@ -109,8 +109,7 @@ Task<RunEnd> Driver::send_waves(Run& run) {
   for (std::size_t index = 0; index < run.waves.size(); ++index) {
     const Wave& wave = run.waves[index];
     const std::size_t hits = run.hits;
-    if (index == run.unusual_wave && run.starts_with(FaultAction::expired_key))
-      co_await supervisor.stores.expire_keys();
+    if (index == run.unusual_wave && run.ends_keys()) co_await supervisor.stores.expire_keys();
     begin_wave(run, index);
     co_await send(run, wave);
     run.wave_ends.push_back(run.moments.size());

@@ -36,7 +36,9 @@ class LateRows : private SourceContext {
   Task<> outlast_timers(Run& run);
   Task<> look_at_own_rows(Run& run);
   Task<> learn_shared_rows(Run& run, const ChangeSum& before, bool began_earlier);
-  [[nodiscard]] Millis watch_time() const { return std::max(options.watch, options.wait); }
+  [[nodiscard]] Millis watch_time() const {
+    return std::max(options.has_timer_work ? Timeouts::kSlowRelay : options.watch, options.wait);
+  }
 
   bool is_paced_;
   bool undoes_change_ = false;  // a timer reverts a change, so no fault-free end state shows it

@@ -294,6 +294,24 @@ class Runner {
     if (!has_early_verdict_) reject_consumer("even without a fault, " + wrong.begin()->second);
   }
 
+  // Such a job is lost if the mail that the options promise has not come. Otherwise its work may only be
+  // invisible. Returns whether the trial ends here.
+  bool judge_early_job() {
+    const std::string loss = early_job_loss(history_);
+    if (loss.empty()) return false;
+    const auto has_mail = [](const Job& job) { return job.mails > 0; };
+    if (options_.setting("smtp").empty() || std::ranges::all_of(history_.fault_free().jobs, has_mail)) {
+      history_.traits.assumptions["job before commit"] = {
+          "a job has done its work although it ran before its transaction committed",
+          "Enqueue the job after the commit, or write it to an outbox in the same transaction."};
+      return false;
+    }
+    history_.traits.certain_losses["job"] = loss;
+    has_early_verdict_ = options_.share == nullptr;
+    if (!has_early_verdict_) reject_consumer("even without a fault, " + loss);
+    return true;
+  }
+
   Task<> run_baseline() {
     const FaultSchedule no_faults{workload_of(WorkloadKind::plain, options_.jobs_per_run())};
     co_await run_schedule(no_faults, false);
@@ -311,6 +329,7 @@ class Runner {
     if (loop_.is_ok() && (run.is_stuck || run.exits > 0))
       reject_consumer("your consumer fails even without a fault: " + run.trouble + "." +
                       first_run_.hints_for(run, is_start_overdue_));
+    if (loop_.is_ok() && !options_.probes && judge_early_job()) co_return;
     for (const auto& service : services_) reject_consumer(service->baseline_error());
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();

@@ -304,8 +304,7 @@ Task<> Stages::control_skipping(const Run& run) {
   if (!loop.is_ok() || skipped <= Timeouts::kLateEffect) co_return;
   // control_period() has shown what a skipped period does to recurring work.
   if (traits.has_recurring_work && run.skipped_after_end == Elapsed(0) &&
-      (misses_a_run(run) || run.starts_with(FaultAction::more_runs) ||
-       recorder.is_closed(run.jobs.front().id)))
+      (misses_a_run(run) || has_more_runs(run) || recorder.is_closed(run.jobs.front().id)))
     co_return;
   // A new date can make the work of a scheduled job due again, so the control must reach one too.
   if (source_has(options, SourceProperty::finds_due_work) &&
@@ -349,7 +348,7 @@ Task<> Stages::idle_between_payments(Millis time, bool may_reuse) {
 // The run lasts longer than the usual wait after a fault, so that it also serves as the control for that.
 Task<bool> Stages::finds_timer_work() {
   if (!waiter.skipper.is_on() || source_has(options, SourceProperty::exits_after_work) ||
-      options.watch == Millis(0) || options.watch >= Timeouts::kSlowRelay)
+      options.has_timer_work || options.watch == Millis(0) || options.watch >= Timeouts::kSlowRelay)
     co_return false;
   co_await idle_between_payments(Timeouts::kSlowRelay * 11 / 10, false);
   if (!loop.is_ok()) co_return false;
@@ -384,18 +383,25 @@ Task<> Stages::control_period() {
   const Millis horizon = waiter.skipper.horizon();
   const std::string damage = co_await damage_of_idling(horizon, false);
   if (damage.empty()) co_return;
+  std::set<std::string> places;
+  for (const DamagedPlace& each : judge_end_state(history, history.runs.back()).damage)
+    places.insert(each.place.substr(0, each.place.find('[')));
   history.runs.back().idle_time = Millis(0);  // a shorter skip needs a control of its own
   for (const Job& job : history.runs.back().jobs) recorder.close(job);
   traits.has_recurring_work = true;
-  if (traits.further.repeats_later) co_return;  // the fault "more runs" reports that
-  if (options.fault.empty())
-    traits.assumptions["recurring work"] = {
-        "a finished payment rightly gets more work in later periods",
-        "If the work is due only once, record that it is done, and select only what has no such record."};
-  traits.immediate_rerun =
-      "Even without a fault, a payment's result changed within " + recovery_text(horizon) + " (" + damage +
-      "). So Ackboard kept the period only for a missed run and a kill after a charge. For all faults, let "
-      "--setup create work that is due only once.";
+  // The fault "more runs" reports a single repeat.
+  if (options.fault.empty() && !traits.further.repeats_later) {
+    for (const std::string& place : places)
+      traits.assumptions["recurring:" + place] = {
+          "a finished payment rightly gets more work in " + place + " within " + recovery_text(horizon) +
+              " (" + damage + ")",
+          "If the work is due only once, record that it is done, and select only what has no such record."};
+  }
+  traits.immediate_rerun = "Even without a fault, a payment's result changed within " +
+                           recovery_text(horizon) + " (" + damage +
+                           "). That would hide a duplicate, so after most faults the next run came at once. "
+                           "To keep the period, let "
+                           "--setup create work that is due only once.";
 }
 
 // A value may depend on the number of earlier payments, as an early-bird price does. Returns whether the run
@@ -453,6 +459,13 @@ Task<> Stages::review(std::size_t& run) {
     if (!row || row->outcome == Outcome::holds || row->doubt == Doubt::drift ||
         (row->is_known && options.known->are_accepted))
       co_return;
+    if (needs_whole_wait(*row, seen)) {
+      waiter.skipper.has_verdict = false;
+      co_await repeat(run);
+      waiter.skipper.has_verdict = true;
+      co_await count();
+      continue;
+    }
     const bool fails = is_break(row->outcome);
     Cause cause = fails ? cause_of_failure(check_history(options, history), *row) : Cause();
     if (fails && is_confirmed(cause, *row)) co_return;
@@ -535,6 +548,24 @@ void Stages::compare_with_confirmation(const TrialRow& reused, Run& earlier, con
         "connection. If your consumer reads the rows of --setup only when it starts, add --fresh.";
 }
 
+bool Stages::has_new_damage(const TrialRow& row) const {
+  return std::ranges::any_of(row.damage, [this](const DamagedPlace& place) {
+    return std::ranges::none_of(problems_,
+                                [&](const auto& each) { return each.second.damage.contains(place); });
+  });
+}
+
+// A failure shortens the waits, so each other damage gets the whole horizon once.
+bool Stages::needs_whole_wait(const TrialRow& row, const Run& run) {
+  const bool was_cut_short = row.outcome == Outcome::inconclusive && run.horizon == Millis(0) &&
+                             (row.doubt == Doubt::put_off || row.doubt == Doubt::still_waits);
+  if (!was_cut_short || !run.is_serial() || !waiter.skipper.has_verdict || !waiter.skipper.is_on() ||
+      options.stops_early() || !has_new_damage(row) || std::ranges::includes(awaited_damage_, row.damage))
+    return false;
+  awaited_damage_.insert(row.damage.begin(), row.damage.end());
+  return true;
+}
+
 bool Stages::is_confirmed(const Cause& cause, const TrialRow& row) const {
   const auto fails_without_second_fault = [&](const Run& run) {
     if (!run.is_serial() || run.faults != std::vector{row.faults.front()}) return false;
@@ -543,8 +574,9 @@ bool Stages::is_confirmed(const Cause& cause, const TrialRow& row) const {
   };
   if (row.faults.size() > 1 && std::ranges::any_of(finished_runs(history), fails_without_second_fault))
     return true;
-  return std::ranges::any_of(
-      problems_, [&](const auto& each) { return is_same_problem(each.first, each.second, cause, row); });
+  return !has_new_damage(row) && std::ranges::any_of(problems_, [&](const auto& each) {
+    return is_same_problem(each.first, each.second, cause, row);
+  });
 }
 
 // Whether one fault has different results for different payments.

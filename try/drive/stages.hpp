@@ -48,6 +48,8 @@ class Stages : private SourceContext {
   Task<> end_stage();
   void doubt_replaced_run(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh);
+  [[nodiscard]] bool has_new_damage(const TrialRow& row) const;
+  bool needs_whole_wait(const TrialRow& row, const Run& run);
   [[nodiscard]] bool is_confirmed(const Cause& cause, const TrialRow& row) const;
   [[nodiscard]] bool has_uneven_results() const;
   [[nodiscard]] bool goes_on() const {
@@ -63,6 +65,7 @@ class Stages : private SourceContext {
   std::map<std::size_t, Millis> known_leases_;  // when each run with a duplicate ended
   bool can_start_ = true, trusts_reuse_ = true, has_awaited_rows_ = false, has_repeated_burst_ = false;
   std::set<std::size_t> reviewed_;
+  std::set<DamagedPlace> awaited_damage_;
   std::set<std::uint32_t> fresh_jobs_;                // their first crash has run
   std::vector<std::pair<Cause, TrialRow>> problems_;  // the confirmed failures
   std::size_t passed_over_ = 0;  // the planned runs that a quick trial left out after a failure

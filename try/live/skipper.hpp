@@ -77,7 +77,8 @@ class Skipper : private TrialContext {
   SharedClock* clock_ = SharedClock::current();
   std::string obstacle_ = options.why_real_time;
   // An endpoint without a server or a worker has no heartbeat to keep and no queue to poll.
-  bool is_alone_ = !relies_on_clock(options) && source_id(options) == SourceId::webhook;
+  bool is_alone_ = !relies_on_clock(options) && source_has(options, SourceProperty::responds_to_sender) &&
+                   !source_has(options, SourceProperty::hands_to_worker);
   bool must_restart_ = false, is_skipping_ = false;
   pid_t busy_process_ = 0;        // the last one that kept the clock from a step
   Elapsed time_without_step_{0};  // the real time in pass() since the last step or event

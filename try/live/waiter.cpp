@@ -417,7 +417,7 @@ Task<bool> Waiter::tick(Run& run, Patience& patience, Millis limit) {
 // of minutes outlasts that delay anyway.
 Patience Waiter::idle_patience(Run& run, TimeSink reason) {
   const bool sees_late_work = (traits.sqlite_files.empty() && supervisor_.commands().empty()) ||
-                              options.watch >= Timeouts::kSlowRelay;
+                              options.has_timer_work || options.watch >= Timeouts::kSlowRelay;
   return {*this, skipper, run, sees_late_work || run.index >= history.fault_free_runs, reason};
 }
 

@@ -137,6 +137,7 @@ class PlaceFinder {
           std::ranges::none_of(row.places, is_same))
         row.places.push_back({role, request_of(line), "", line.location});
     };
+    for (StoryLine& line : row.story) line.has_damage = line.has_damage || (line.moment && fits(line));
     if (role == CodePlace::Role::missing) std::ranges::for_each(omitted_siblings(row, fits), add);
     for (const StoryLine& line : row.story) {
       if (role != CodePlace::Role::missing && line.moment &&

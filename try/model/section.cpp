@@ -56,7 +56,9 @@ class SectionReader {
         if (expect(member.value, Node::Kind::boolean, path) && member.value.boolean) value = "true";
       } else if (text.name == "sequence" && member.value.kind == Node::Kind::array) {
         if (value.empty()) value = json_of(member.value).dump();
-      } else if (text.value_name == "JSON" && member.value.kind == Node::Kind::object) {
+      } else if (text.value_name == "JSON" &&
+                 (member.value.kind == Node::Kind::object ||
+                  (text.name == "payload" && member.value.kind == Node::Kind::array))) {
         if (value.empty()) value = document_text(member.value);
         if (text.name == "contract") check_contract(member.value);
       } else if (expect(member.value, Node::Kind::string, path) && value.empty()) {

@@ -371,8 +371,14 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   }
   for (Question& question : answer.questions) {
     std::ranges::for_each(question.lines, hide_evidence);
+    for (std::string doubt : std::exchange(question.doubts, {})) {
+      hide_evidence(doubt);
+      question.doubts.insert(std::move(doubt));
+    }
     for (Question::Case& each : question.cases) std::ranges::for_each(each.evidence, hide_evidence);
   }
+  for (auto& [doubt, advice] : std::exchange(answer.doubts, {}))
+    answer.doubts[secrets.mask(doubt, Secrets::Text::evidence)] = std::move(advice);
   hide_in_summary(answer, hide_evidence);
   std::ranges::for_each(answer.rows, hide_in);
   std::ranges::for_each(answer.pairs, hide_in);

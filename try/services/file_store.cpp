@@ -16,12 +16,15 @@ std::string folder_of_consumer() {
                                     : fs::current_path().string();
 }
 
+bool is_cache(const std::string& path) {
+  return is_stateless(path) || boost::contains(path, "/.cache/") || is_within(path, "/dev");
+}
+
 // The project itself may lie in the temporary folder.
-bool is_temporary_or_cache(const std::string& path) {
+bool is_temporary(const std::string& path) {
   const View* const view = View::current();
   const bool is_of_project = view != nullptr ? view->owns(path) : is_within(path, folder_of_consumer());
-  return is_stateless(path) || boost::contains(path, "/.cache/") ||
-         (!is_of_project && is_within_any(path, {"/tmp", "/var/tmp", "/dev", fs::temp_directory_path()}));
+  return !is_of_project && is_within_any(path, {"/tmp", "/var/tmp", fs::temp_directory_path()});
 }
 
 bool is_file_in_view(const std::string& path) {
@@ -29,13 +32,18 @@ bool is_file_in_view(const std::string& path) {
   return fs::is_regular_file(path_in_view(path), missing);
 }
 
-bool is_of_sqlite(const std::string& path) {
-  constexpr std::string_view kMark = "SQLite format 3";
-  std::string start(kMark.size(), ' ');
+std::string start_of_file(const std::string& path) {
+  constexpr std::size_t kLength = 4'096;
+  std::string start(kLength, ' ');
   // Opening a named pipe would block.
   if (is_file_in_view(path))
     std::ifstream(path_in_view(path), std::ios::binary).read(start.data(), std::ssize(start));
-  return start == kMark || path.ends_with("-wal") || path.ends_with("-shm") || path.ends_with("-journal");
+  return start;
+}
+
+bool is_of_sqlite(const std::string& path) {
+  return start_of_file(path).starts_with("SQLite format 3") || path.ends_with("-wal") ||
+         path.ends_with("-shm") || path.ends_with("-journal");
 }
 
 // An ID or a serial number has digits, and a library gives its temporary files random letters after "tmp".
@@ -81,15 +89,20 @@ FileStore::File* FileStore::file_at(const std::string& path) {
     known->second.last_run = history.runs.size();
     return &known->second;
   }
-  if (path.empty() || is_temporary_or_cache(path) || is_of_sqlite(path)) return nullptr;
+  if (path.empty() || is_cache(path) || is_within(path, folder) || is_of_sqlite(path)) return nullptr;
+  // The folders of a temporary file differ between trials.
+  const bool is_outside = is_temporary(path);
+  const std::string form =
+      is_outside ? "/tmp/" + form_of_path(fs::path(folder_of_consumer()) / fs::path(path).filename())
+                 : form_of_path(path);
   if (path.ends_with(".log")) {
-    traits.ignored_files.insert(form_of_path(path));
+    traits.ignored_files.insert(form);
     return nullptr;
   }
   const bool is_there = is_file_in_view(path);
   File& file = files_[path];
-  file = {form_of_path(path),  owner_in(path),    is_there, is_there, false,
-          history.runs.size(), size_in_view(path)};
+  file = {form, owner_in(path), is_there, is_there, false, history.runs.size(), size_in_view(path)};
+  file.is_temporary = is_outside;
   return &file;
 }
 
@@ -100,15 +113,18 @@ void FileStore::note(const SystemCall& call, bool is_usual) {
     return;
   if (call.change == Change::rename) file_at(fs::path(call.source).lexically_normal());
   const std::string path = fs::path(call.file).lexically_normal();
+  const bool is_new = !files_.contains(path) && history.runs.back().last_delivered > 1;
   File* const file = file_at(path);
-  if (file == nullptr && is_usual && call.change == Change::append && !is_stateless(path) &&
-      !path.ends_with(".log") && !is_within(path, folder))
-    traits.ignored_files.insert(
-        form_of_path(folder_of_consumer() + "/" + fs::path(path).filename().string()));
   if (file == nullptr) return;
-  if (is_usual && !file->was_there && !boost::contains(file->form, "*") &&
-      history.runs.back().last_delivered > 1 && file->owner == 0 && !file->is_there)
+  if (file->is_temporary) {
+    file->is_appended = file->is_appended || call.change == Change::append;
+    if (is_usual && file->is_appended)
+      traits.ignored_files.insert(file->form + " (lines that name no payment)");
+    return;
+  }
+  if (is_usual && is_new && !file->was_there && !boost::contains(file->form, "*"))
     file->is_of_later_payment = true;
+  file->has_usual_append = file->has_usual_append || (is_usual && call.change == Change::append);
   file->is_appended = file->is_appended || call.change == Change::append;
   const bool overwrites =
       call.change == Change::rename || call.change == Change::resize || call.change > Change::append;
@@ -130,6 +146,21 @@ void FileStore::read_new_lines(const std::string& path, File& file) {
   }
 }
 
+// A later reading of the first run replaces the result, because a file may be temporary or half written.
+void FileStore::note_uncounted(const std::string& path, const File& file) {
+  const auto note = [this](const std::string& name, bool applies, const char* reason) {
+    if (applies) traits.uncompared[name] = reason;
+    if (!applies && traits.uncompared.contains(name) && traits.uncompared.at(name) == reason)
+      traits.uncompared.erase(name);
+  };
+  if (file.has_usual_append)
+    note("lines:" + file.form, file.lines.empty() && size_in_view(path) > file.read_bytes,
+         "what your consumer appends there has no line breaks");
+  if (file.is_of_later_payment && !is_of_sqlite(path))
+    note("files:" + (fs::path(file.form).parent_path() / "*").string(), file.is_there,
+         "a later payment creates a file there whose name has no number");
+}
+
 // A file with a fixed name is created only once, so its presence says nothing about a payment.
 void FileStore::read(Snapshot& snapshot) {
   std::map<std::string, TableWriter> tables;
@@ -145,14 +176,14 @@ void FileStore::read(Snapshot& snapshot) {
     const bool is_recent = file.last_run + 1 >= history.runs.size();
     if (is_recent) file.is_there = is_file_in_view(path);
     if (file.is_appended && (is_recent || file.owner == 0)) read_new_lines(path, file);
-    if (history.runs.size() == 1 && file.is_appended && file.lines.empty() &&
-        size_in_view(path) > file.read_bytes)
-      traits.uncompared["lines:" + file.form] = "what your consumer appends there has no line breaks";
-    if (file.is_of_later_payment && file.is_there && !is_of_sqlite(path))
-      traits.uncompared["files:" + (fs::path(file.form).parent_path() / "*").string()] =
-          "each payment creates a file there whose name has no number";
-    for (const JobId owner : file.lines) add("lines:" + file.form, "appended", owner);
-    if (boost::contains(file.form, "*") && file.is_there != file.was_there)
+    if (history.runs.size() == 1) note_uncounted(path, file);
+    if (file.is_temporary && is_recent && file.is_there && !file.is_appended && file.owner == 0)
+      file.owner = owner_in(start_of_file(path));
+    for (const JobId owner : file.lines) {
+      if (owner != 0 || !file.is_temporary) add("lines:" + file.form, "appended", owner);
+    }
+    if (boost::contains(file.form, "*") && file.is_there != file.was_there &&
+        (file.owner != 0 || !file.is_temporary))
       add("files:" + file.form, file.was_there ? "removed" : "created", file.owner);
   }
   for (auto& [name, table] : tables) {

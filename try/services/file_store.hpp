@@ -26,13 +26,16 @@ class FileStore : private ServiceContext {
     bool was_there = false, is_there = false, is_appended = false;
     std::size_t last_run = 0;  // the number of runs at the latest call that named it
     std::uintmax_t read_bytes = 0;
-    std::vector<JobId> lines{};        // the payment that each appended line names, or 0
+    std::vector<JobId> lines{};  // the payment that each appended line names, or 0
+    bool is_temporary = false;   // it counts only where it names a payment
+    bool has_usual_append = false;
     bool is_of_later_payment = false;  // it has a fixed form, although a payment after the first created it
   };
 
   File* file_at(const std::string& path);
   [[nodiscard]] JobId owner_in(std::string_view text) const;
   void read_new_lines(const std::string& path, File& file);
+  void note_uncounted(const std::string& path, const File& file);
 
   std::map<std::string, File> files_;  // by the consumer's path
   std::shared_ptr<RowFile> row_file_ = std::make_shared<RowFile>();

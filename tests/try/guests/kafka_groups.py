@@ -108,4 +108,6 @@ if "transactions" in traits:
     threading.Thread(target=forward, daemon=True).start()
 if "two-groups" in traits:
     threading.Thread(target=consume, args=("payouts", "payments", "/v1/transfers"), daemon=True).start()
+if "late-reader" in traits:
+    time.sleep(1)
 consume("billing", "approved" if {"transactions", "resends"} & set(traits) else "payments", "/v1/charges")

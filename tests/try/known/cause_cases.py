@@ -19,6 +19,17 @@ def withdrawal(*options):
 
 
 CASES = {
+    "whole_row": Case(("--jobs", "1", "--webhook", "/", "--payload", '{"id": "{id}", "stage": "settled"}',
+                       "--older", '{"id": "{id}", "stage": "pending"}', "--", "python3", "two_bugs.py", "whole_row"), FAIL,
+                      says=(r"Worst of 2 problems: early event race.*amount_paid \(0 instead of 999\).*Lock the row.*"
+                            r"Another failure: late event.*bank_stage",)),
+    "two_grants": Case(temporary("two_bugs.sql", "--webhook", "/", "--payload", '{"id": "{id}"}',
+                                 "--", "python3", "two_bugs.py", "two_grants"), FAIL,
+                       says=(r"Worst of \d problems: [^.]*\. Result: payment 1 never written to credits\[kind=exports\]",)),
+    "job_before_commit": Case(temporary("two_bugs.sql", "--webhook", "/", "--payload", '{"id": "{id}"}', "--smtp",
+                                        "--proxy", "redis=temporary", "--worker", "python3 two_bugs.py worker",
+                                        "--", "python3", "two_bugs.py", "early_job"), FAIL,
+                              says=("even without a fault, the job for payment 1 ran before its transaction",)),
     "final_duplicate": Case(endpoint("final_status", "cut before the answer", *FINAL), PASS),
     **pair("final_error", endpoint("final_status", "fail at the query", *FINAL), says=("422, which the sender takes",)),
     "retried_error": Case(endpoint("final_status", "fail at the query"), PASS, never_says=("sender retries",)),

@@ -4,6 +4,7 @@ import os
 import smtplib
 import sqlite3
 import sys
+import threading
 import urllib.error
 import urllib.request
 import uuid
@@ -20,6 +21,8 @@ create table if not exists webhook_events (event_id text primary key, order_id t
 create table if not exists payout_queue (order_id text, amount int);
 create table if not exists letters (order_id text primary key, status text);
 create table if not exists print_runs (order_id text);
+create table if not exists tutoring_sessions (order_id text, minutes int);
+create table if not exists wallets (order_id text primary key, balance int);
 create table if not exists payment_attempts (order_id text, outcome text);
 """
 DESIGNS = {}
@@ -127,8 +130,28 @@ def broken_invoice_files(order, event):  # each delivery writes an invoice with 
 @design
 def broken_unseen_work(order, event):  # only the record is visible, and a crash after it loses the work
     if sql(("insert or ignore into webhook_events values (?, ?)", order, order)):
-        with open(Path(os.environ["TMPDIR"], "to_ship.csv"), "a") as file:
+        with open(Path(os.environ["TMPDIR"], "to_ship.log"), "a") as file:
             file.write(order + "\n")
+
+
+@design
+def broken_spool(order, event):  # each delivery adds a payout to a file outside the project
+    sql(paid(order))
+    with open(Path(os.environ["TMPDIR"], "payouts.csv"), "a") as file:
+        file.write(order + ",999\n")
+
+
+@design
+def broken_spooled_files(order, event):  # each delivery leaves a new file there
+    sql(paid(order))
+    Path(os.environ["TMPDIR"], f"payout-{uuid.uuid4().int}").write_text(order)
+
+
+@design
+def correct_json_log(order, event):
+    sql(paid(order))
+    with open("app.jsonl", "a") as file:
+        file.write(json.dumps({"received": order}) + "\n")
 
 
 @design
@@ -210,6 +233,105 @@ def correct_failed_status(order, event):
     sql(("update orders set status = 'paid' where id = ?", order))
 
 
+@design
+def broken_tutoring_sessions(order, event):  # each delivery books a session
+    sql(paid(order), ("insert into tutoring_sessions values (?, 60)", order))
+
+
+@design
+def broken_parking_hours(order, event):  # each delivery adds two hours
+    extend = "update orders set access_until = datetime(coalesce(access_until, 'now'), '+2 hours') where id = ?"
+    sql(paid(order), (extend, order))
+
+
+@design
+def broken_timer(order, event):  # a crash loses the timer that ships the order
+    charge(order)
+    threading.Timer(10, sql, [paid(order)]).start()
+
+
+@design
+def correct_timer(order, event):  # the timer only looks for work that is already stored
+    charge(order)
+    sql(("insert or ignore into orders (id, status) values (?, 'pending')", order))
+
+
+def ship_pending():
+    sql(("update orders set status = 'shipped' where status = 'pending'",))
+    threading.Timer(10, ship_pending).start()
+
+
+@design
+def broken_unended_line(order, event):  # each delivery appends the order, without a line break
+    charge(order)
+    with open("to_ship.txt", "a") as file:
+        file.write(order + ";")
+
+
+@design
+def broken_lettered_files(order, event):  # each delivery writes a file with a new name of letters
+    charge(order)
+    Path("labels").mkdir(exist_ok=True)
+    Path("labels", "x" * (len(os.listdir("labels")) + 1)).write_text(order)
+
+
+def credit_once(order, seconds):
+    import redis
+    script = "if redis.call('set', KEYS[1], 1, 'nx', 'ex', ARGV[1]) then redis.call('incrby', KEYS[2], 100) end"
+    redis.Redis.from_url(os.environ["REDIS_URL"]).eval(script, 2, "seen:" + order, "credits:" + order, seconds)
+
+
+@design
+def broken_short_key(order, event):
+    credit_once(order, 60)
+
+
+@design
+def broken_key_of_a_day(order, event):
+    credit_once(order, 86400)
+
+
+@design
+def correct_key_of_a_week(order, event):
+    credit_once(order, 7 * 86400)
+
+
+@design
+def broken_short_key_beside_cache(order, event):
+    import redis
+    credit_once(order, 60)
+    redis.Redis.from_url(os.environ["REDIS_URL"]).set("order:" + order, "paid", ex=86400)
+
+
+@design
+def broken_expiring_total(order, event):  # the total expires too, but it is older than the payment
+    import redis
+    script = ("if redis.call('set', KEYS[1], 1, 'nx', 'ex', 60) then "
+              "redis.call('incrby', 'revenue', 500) redis.call('expire', 'revenue', 172800) end")
+    redis.Redis.from_url(os.environ["REDIS_URL"]).eval(script, 1, "seen:" + order)
+
+
+@design
+def correct_cached_order(order, event):  # the key is only a cache
+    import redis
+    store = redis.Redis.from_url(os.environ["REDIS_URL"])
+    if not store.exists("seen:" + order):
+        sql(("insert or ignore into wallets values (?, 100)", order))
+        store.set("seen:" + order, 1, ex=600)
+
+
+@design
+def broken_lost_publish(order, event):  # a crash after the commit loses the message
+    import redis
+    if sql(paid(order)):
+        redis.Redis.from_url(os.environ["REDIS_URL"]).publish("ship", order)
+
+
+@design
+def broken_flushed_redis(order, event):  # each start empties Redis
+    credit_once(order, 7 * 86400)
+
+
 class Webhook(BaseHTTPRequestHandler):
     def do_POST(self):
         event = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
@@ -217,7 +339,7 @@ class Webhook(BaseHTTPRequestHandler):
             if event["type"] == "payment_intent.succeeded":
                 DESIGNS[sys.argv[1]](event["data"]["object"]["metadata"]["order_id"], event["id"])
             self.send_response(200)
-        except (OSError, sqlite3.Error):
+        except Exception:
             self.send_response(500)
         self.end_headers()
 
@@ -227,4 +349,8 @@ class Webhook(BaseHTTPRequestHandler):
 
 with closing(sqlite3.connect("shop.db")) as database:
     database.executescript(SCHEMA)
+if sys.argv[1] == "correct_timer":
+    threading.Timer(10, ship_pending).start()
+if sys.argv[1] == "broken_flushed_redis":
+    __import__("redis").Redis.from_url(os.environ["REDIS_URL"]).flushdb()
 ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Webhook).serve_forever()

@@ -23,6 +23,16 @@ std::string counts_text(const Counts& counts) {
 
 }  // namespace
 
+std::pair<double, double> Contrast::amounts() const {
+  if (unit == Unit::change && actual_loss == 0 && usual_loss == 0) return {actual, usual};
+  const auto only_amount = [](const Counts& counts) {
+    return counts.size() == 1 && counts.begin()->second == 1 ? amount_in(counts.begin()->first)
+                                                             : std::nullopt;
+  };
+  const std::optional<double> one = only_amount(actual_values), other = only_amount(usual_values);
+  return one && other ? std::pair(*one, *other) : std::pair(0.0, 0.0);
+}
+
 std::string Contrast::text() const {
   const auto rounded = [](double number) { return number_text(std::round(number * 100) / 100); };
   switch (unit) {

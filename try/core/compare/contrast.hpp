@@ -24,6 +24,8 @@ struct Contrast {
 
   // "by 1998 instead of 999".
   [[nodiscard]] std::string text() const;
+  // The actual and the usual number, if each is one change or one value. Otherwise both are 0.
+  [[nodiscard]] std::pair<double, double> amounts() const;
 
   Unit unit = Unit::none;
   double actual = 0, usual = 0;

@@ -14,6 +14,8 @@ struct Difference {
   std::uint32_t times = 0;  // how often a payment's rows were written
   Owners owners{};
   std::string selector{};  // of the rows, as in a contract: "type=order.paid"
+  bool is_money = false;
+  double actual = 0, usual = 0;  // the change of an amount; `usual` is 0 for any other difference
 
   // As --compare accepts it.
   [[nodiscard]] std::string name() const { return column.empty() ? place.name : place.name + "." + column; }
@@ -30,6 +32,7 @@ struct Damage {
   std::set<std::string> further_places{};  // the differing tables beyond those that are described
   // These are for TrialRow::damage.
   std::string place{}, field{};
+  std::string sentence{};    // replaces the one that the members above would give
   bool is_in_store = false;  // the run's differences have its place
 
   [[nodiscard]] Damage at(std::string its_place, std::string its_field = "") const {

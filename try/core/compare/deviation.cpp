@@ -160,7 +160,10 @@ class RowComparison {
                           })->first;
     each.is_unusual = !other_labels(row, usual).empty();
     each.is_copy = row == usual;
-    if (each.is_unusual) return;
+    if (each.is_unusual) {
+      each.contrast = {Unit::new_rows, or_empty(actual_.added, row), or_empty(bounds_.most.added, row)};
+      return;
+    }
     // An abandoned or declined attempt lacks a value or has a flag, unlike a repeated success.
     std::vector<std::string> others;
     for (const std::string& name : unequal_columns(row, usual)) {

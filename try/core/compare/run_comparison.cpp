@@ -4,7 +4,6 @@
 
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/batch_messages.hpp"
-#include "try/core/compare/expiring_keys.hpp"
 #include "try/core/compare/mails.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/sequence.hpp"
@@ -366,17 +365,15 @@ bool is_allowed_by_protocol(const History& history, const Job& job, const Deviat
   if (place.store == kMailStore)
     return is_repeat && !repeats_finished_job(history, history.runs.at(job.run)) &&
            !repeats_mail_avoidably(history, job);
-  // A late run of recurring work may do that of two periods. PeriodResult compares the sums.
+  // A late run that repeats a mail is judged at once, when it may rightly have done the work of two periods.
   if (history.runs.at(job.run).starts_with(FaultAction::missed_run) && history.traits.has_recurring_work &&
-      !history.traits.further.repeats_later && each.kind == Allowance::extra)
+      job.mails > history.fault_free().jobs.back().mails && each.kind == Allowance::extra)
     return true;
   if (place.store == kRequestStore) {
     if (is_preparation(place.name, history.baseline.operations)) return !is_row || !each.lacks_usual;
     return is_repeat && may_repeat_request(history, job, place.name);
   }
-  if (history.runs.at(job.run).starts_with(FaultAction::expired_key) &&
-      expires_before_last_retry(history, place))
-    return true;
+  if (history.runs.at(job.run).expired.contains(place)) return true;
   // A lock may be left behind, and may have expired.
   const bool expires = info_at(history, place).lifetime_s > 0;
   if (expires && (!is_known || each.action == kDeletedRow)) return true;

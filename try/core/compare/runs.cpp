@@ -67,9 +67,8 @@ bool repeats_finished_job(const History& history, const Run& run) {
   if (!run.is_serial() || run.faults.size() != 1) return false;
   const auto& [action, moment, order] = run.faults.front();
   return action == FaultAction::second_event || action == FaultAction::republish ||
-         action == FaultAction::batch || action == FaultAction::second_run ||
-         action == FaultAction::expired_key || action == FaultAction::more_runs ||
-         action == FaultAction::missed_run ||
+         action == FaultAction::batch || action == FaultAction::second_run || run.ends_keys() ||
+         action == FaultAction::more_runs || action == FaultAction::missed_run ||
          (moment.kind == MomentKind::acknowledged && !works_after_ack(history));
 }
 

@@ -290,25 +290,6 @@ class EvidenceFinder {
            !run_.makes(Move::cut);
   }
 
-  // Whether the job went into another store between a write and its commit.
-  [[nodiscard]] bool adds_job_before_commit() const {
-    bool is_open = false, has_added = false;
-    for (const Sight& sight : history_.baseline.sights) {
-      if (sight.kind == MomentKind::settled) break;
-      if (sight.kind == MomentKind::committed && !sight.queue.is_of_library && has_added) return true;
-      if (sight.kind == MomentKind::committed && !sight.queue.is_of_library) is_open = false;
-      is_open = is_open || (sight.kind == MomentKind::queried && !sight.queue.is_of_library &&
-                            sight.durability != Durability::read);
-      // An unknown library adds its job to a list, a sorted set or a stream, perhaps in a script.
-      const bool is_push = (sight.kind == MomentKind::called || sight.kind == MomentKind::unnamed_called) &&
-                           contains_any(sight.operation, {"PUSH ", "ZADD ", "XADD ", "EVAL"});
-      const bool is_stored =
-          sight.queue.stores_job && (sight.kind == MomentKind::called || sight.kind == MomentKind::committed);
-      has_added = has_added || (is_open && (is_push || is_stored));
-    }
-    return false;
-  }
-
   void inspect_queue() {
     const QueueFate fate = job_.in_queue.fate;
     const std::string& place = job_.in_queue.place;
@@ -330,7 +311,7 @@ class EvidenceFinder {
     const bool is_delayed =
         run_.is_serial() && !run_.needs_restart() && !run_.makes(Move::fail) && !run_.makes(Move::cut);
     if (is_delayed && kind_of(run_.faults.back().action).has_moves() && !options_.setting("worker").empty() &&
-        adds_job_before_commit())
+        adds_job_before_commit(history_.baseline.sights))
       row_.clues[Clue::early_job];
   }
 
@@ -441,7 +422,7 @@ class EvidenceFinder {
             return are_committed_apart(history_, row.place, each);
           }))
         row_.clues[Clue::split_commits];
-      if (is_once && !has_unique_id(row) && names_asset(row.place.name) &&
+      if (is_once && !has_unique_id(row) && row.place.store != kFileStore && names_asset(row.place.name) &&
           row_.clues.emplace(Clue::guarded_write, row.place.name).second)
         guarded = &row;
     }

@@ -143,6 +143,44 @@ std::optional<std::string> omitted_job_addition(const History& history, const Jo
   return traced_request(history, request);
 }
 
+bool adds_job_before_commit(const std::vector<Sight>& sights) {
+  bool is_open = false, has_added = false;
+  for (const Sight& sight : sights) {
+    if (sight.kind == MomentKind::settled) break;
+    if (sight.is_of_worker) continue;
+    if (is_own_commit(sight) && has_added) return true;
+    if (is_own_commit(sight)) is_open = false;
+    is_open = is_open || (sight.kind == MomentKind::queried && !sight.queue.is_of_library &&
+                          sight.durability != Durability::read);
+    // An unknown library adds its job to a list, a sorted set or a stream, perhaps in a script.
+    const bool is_push =
+        (sight.kind == MomentKind::called || sight.kind == MomentKind::unnamed_called) &&
+        std::ranges::any_of(std::array{"PUSH ", "ZADD ", "XADD ", "EVAL"},
+                            [&](const char* each) { return boost::icontains(sight.operation, each); });
+    const bool is_stored =
+        sight.queue.stores_job && (sight.kind == MomentKind::called || sight.kind == MomentKind::committed);
+    has_added = has_added || (is_open && (is_push || is_stored));
+  }
+  return false;
+}
+
+bool drops_job_before_commit(const Job& job) {
+  const auto is_work = [](const Sight& each) { return each.is_of_worker && !each.queue.is_of_library; };
+  const auto is_read = [&](const Sight& each) {
+    return is_work(each) && boost::istarts_with(each.operation, "select");
+  };
+  const auto is_effect = [&](const Sight& each) {
+    return is_work(each) &&
+           (each.kind == MomentKind::mailing || each.kind == MomentKind::requested || is_publish(each.kind) ||
+            (each.kind == MomentKind::queried && each.durability != Durability::read && !is_read(each)));
+  };
+  const auto commit = std::find_if(job.sights.rbegin(), job.sights.rend(), [](const Sight& each) {
+    return is_own_commit(each) && !each.is_of_worker;
+  });
+  return job.in_queue.fate != QueueFate::waiting && adds_job_before_commit(job.sights) &&
+         std::any_of(commit, job.sights.rend(), is_read) && std::ranges::none_of(job.sights, is_effect);
+}
+
 // Beside a queue library, the work that follows a delivery is that of its worker, unless something polls.
 bool may_be_relayed(const History& history, const StorePlace& place) {
   const std::string table = place.name.substr(place.name.rfind('.') + 1);

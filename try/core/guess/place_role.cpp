@@ -22,7 +22,22 @@ PlaceRole role_in(const History& history, const CompareRule& rule, const StorePl
   }
   const PlaceRole role = role_of_place(place, info_at(history, place), signs);
   if (place.store != kFileStore || role != PlaceRole::unnamed) return role;
-  return place.name.starts_with("lines:") ? PlaceRole::business : PlaceRole::doubtful;
+  const bool is_table = place.name.ends_with(".csv") || place.name.ends_with(".tsv");
+  return is_table && place.name.starts_with("lines:") ? PlaceRole::business : PlaceRole::doubtful;
+}
+
+bool holds_money(const History& history, const StorePlace& place, const std::string& column) {
+  const auto is_amount = [&](const auto& cell) {
+    return cell.first.find('.') == std::string::npos &&
+           role_of_column(place, cell.first) == ColumnRole::amount;
+  };
+  const auto has_amount = [&](const RowChange& row) {
+    return row.place == place && std::ranges::any_of(row.after, is_amount);
+  };
+  return !is_sent(place) &&
+         (column.empty() ? std::ranges::any_of(history.fault_free().stores.rows, has_amount)
+                         : role_of_column(place, column) == ColumnRole::amount) &&
+         role_in(history, history.baseline.standard->rule, place) != PlaceRole::bookkeeping;
 }
 
 bool compares_only_bookkeeping(const History& history) {

@@ -7,8 +7,10 @@
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/sequence.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/findings.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/progress.hpp"
+#include "try/core/judge/recovery.hpp"
 #include "try/core/judge/refusals.hpp"
 #include "try/core/judge/sibling_state.hpp"
 
@@ -41,27 +43,28 @@ void assume_untested(const TrialOptions& options, const History& history, TrialA
 
 // Ackboard cannot end the lifetime of a hash's field, so it asks about each one.
 void assume_retry_window(const TrialOptions& options, const History& history, TrialAssumptions& all) {
-  const auto assume = [&](const std::string& keys) {
-    all["expiry:" + keys] = {"each redelivery comes before the end of " + keys + " in Redis",
+  const auto assume = [&](const std::string& keys, Millis lifetime, const std::string& result) {
+    all["expiry:" + keys] = {"each redelivery comes within " + recovery_text(lifetime) + ", after which " +
+                                 keys + " has expired" + result,
                              "Keep each deduplication record for as long as a redelivery can come. " +
                                  std::string(source_of(options).retry_window)};
   };
   for (const Run& run : finished_runs(history)) {
     const std::string keys = keys_beyond_known_retries(history, run);
-    if (!keys.empty() && !gap_of(options, history, run).empty()) assume(keys);
+    if (keys.empty() || gap_of(options, history, run).empty()) continue;
+    std::int64_t lifetime_s = 0;
+    for (const StorePlace& place : run.expired)
+      lifetime_s = std::max(lifetime_s, info_at(history, place).lifetime_s);
+    assume(keys, std::chrono::seconds(lifetime_s), " (" + judge_end_state(history, run).finding.found + ")");
   }
   for (const auto& [key, lifetime] : history.traits.expiring_keys) {
     if (key.find(" (field ") != key.npos &&
         lifetime < std::chrono::seconds(history.traits.further.retry_window_s))
-      assume(with_ids_named(key, history.fault_free().jobs.back().id));
+      assume(with_ids_named(key, history.fault_free().jobs.back().id), lifetime, "");
   }
 }
 
-void assume_policies(const TrialOptions& options, const History& history, TrialAssumptions& all) {
-  const auto blocks = [](const Run& run) { return blocked_job(run) != nullptr; };
-  if (options.setting("strict").empty() && std::ranges::any_of(finished_runs(history), blocks))
-    all["unreadable message"] = {"an unreadable message may hold up the good ones, as one did",
-                                 "Reject or dead-letter that message alone. --strict makes this a failure."};
+void assume_superseded(const History& history, TrialAssumptions& all) {
   for (const std::string& place : places_without_superseded(history))
     all["superseded:" + place] = {"a message that is overtaken or absent rightly adds nothing to " + place,
                                   "If each message must have its effect there, count it with --effect."};
@@ -75,7 +78,7 @@ TrialAssumptions assumptions_of(const TrialOptions& options, const History& hist
   assume_batches(history, all);
   assume_untested(options, history, all);
   assume_retry_window(options, history, all);
-  assume_policies(options, history, all);
+  assume_superseded(history, all);
   assume_retries(history, *answer.source, all);
   assume_lost_notifications(history, *answer.source, all);
   assume_prevented_effects(history, answer, all);

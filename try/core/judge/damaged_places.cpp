@@ -154,9 +154,11 @@ std::set<DamagedPlace> damaged_places(const History& history, const Run& run, co
   }
   for (const Difference& each : differences) {
     const Harm harm = harm_of(each, run);
-    places.insert({harm == Harm::unpaid_effect ? Stake::money : Stake::effect,
-                   each.name() + (each.selector.empty() ? "" : "[" + each.selector + "]"),
-                   kind_of_harm(harm)});
+    const Stake stake = each.is_money && harm == Harm::duplicate_effect ? Stake::overcharge
+                        : each.is_money || harm == Harm::unpaid_effect  ? Stake::money
+                                                                        : Stake::effect;
+    places.insert(
+        {stake, each.name() + (each.selector.empty() ? "" : "[" + each.selector + "]"), kind_of_harm(harm)});
   }
   return places;
 }

@@ -4,9 +4,11 @@
 
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/run_comparison.hpp"
+#include "try/core/compare/runs.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/compare/undone_changes.hpp"
 #include "try/core/guess/operations.hpp"
+#include "try/core/guess/place_role.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/judge/acceptance.hpp"
 #include "try/core/judge/refusals.hpp"
@@ -129,8 +131,17 @@ void add_sent_damage(const History& history, const Deviations& damaging, const J
 Differences store_differences(const History& history, const Run& run, const Deviations& damaging) {
   Differences differences;
   for (const Deviation& each : damaging) {
-    if (!is_sent(each.place)) differences.push_back(difference_of(each));
+    if (is_sent(each.place)) continue;
+    Difference& difference = differences.emplace_back(difference_of(each));
+    difference.is_money = holds_money(history, each.place, each.column);
+    if (difference.is_money && !hides_values(each.place, each.column))
+      std::tie(difference.actual, difference.usual) = each.contrast.amounts();
+    const double payments = payments_of(run).least;
+    if (each.owners.contains(0) && each.contrast.unit == Contrast::Unit::change && payments > 1 &&
+        run.is_serial())
+      difference.values += " for " + number_text(payments) + " payments";
   }
+  std::ranges::stable_partition(differences, &Difference::is_money);
   restate_undone_changes(history, run, differences);
   return differences;
 }

@@ -90,6 +90,7 @@ Damage unpaid_damage(const Effect& effect) {
 }
 
 std::string damage_text(const Damage& damage) {
+  if (!damage.sentence.empty()) return damage.sentence;
   if (!damage.values.empty()) return damage.verb + " (" + damage.values + ")";
   if (damage.is_duplicate()) return damage.verb + " " + times_text(damage.count);
   return (damage.harm == Harm::reversed_charge || damage.harm == Harm::unpaid_effect ? "" : "never ") +

@@ -11,6 +11,7 @@
 #include "try/core/compare/runs.hpp"
 #include "try/core/elements.hpp"
 #include "try/core/guess/calendar_columns.hpp"
+#include "try/core/guess/evidence_order.hpp"
 #include "try/core/guess/place_role.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/judge/lost_clock.hpp"
@@ -429,7 +430,19 @@ bool abandons_write(const Job& job) {
   return has_begun && !job.seen.contains(MomentKind::written) && !job.seen.contains(MomentKind::committing);
 }
 
+std::string early_job_loss(const History& history) {
+  const std::vector<Job>& jobs = history.fault_free().jobs;
+  const auto job = std::ranges::find_if(jobs, drops_job_before_commit);
+  return job == jobs.end()
+             ? ""
+             : "the job for " + job->name() + " ran before its transaction committed, and sent no mail";
+}
+
 std::string cause_of_wrong_effects(const History& history) {
+  if (history.traits.certain_losses.contains("job"))
+    return "The job is enqueued before its transaction commits, so a quick worker does not find the rows. "
+           "Enqueue "
+           "it after the commit, or write it to an outbox in the same transaction.";
   if (!history.baseline.standard) return "";
   const Run& run = history.fault_free();
   const std::map<std::string, std::string> wrong = wrong_effects(history);

@@ -25,8 +25,8 @@ std::string lifetime_text(Millis time) {
 }
 
 void add_margins(const History& history, TrialAnswer& answer) {
-  const bool has_expiry = std::ranges::any_of(
-      finished_runs(history), [](const Run& run) { return run.starts_with(FaultAction::expired_key); });
+  const bool has_expiry =
+      std::ranges::any_of(finished_runs(history), [](const Run& run) { return run.ends_keys(); });
   for (const auto& [key, lifetime] : history.traits.expiring_keys) {
     if (has_expiry && lifetime < std::chrono::seconds(history.traits.further.retry_window_s)) continue;
     const std::string form = with_ids_named(key, history.fault_free().jobs.back().id);
@@ -126,6 +126,12 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   const Traits& traits = history.traits;
   const bool commits = std::ranges::count(answer.sights, MomentKind::committed, &Sight::kind) > 0;
   const bool passes = std::ranges::none_of(answer.rows, is_new_failure);
+  const auto blocks = [](const Run& run) { return blocked_job(run) != nullptr; };
+  if (options.setting("strict").empty() && std::ranges::any_of(finished_runs(history), blocks))
+    answer.notes.emplace_back(
+        "An unreadable message holds up good ones: your consumer stops at it, or keeps retrying its batch. "
+        "If that is not your policy, reject or dead-letter that message alone. --strict makes this warning a "
+        "failure.");
   add_observations(history, answer.notes);
   add_margins(history, answer);
   answer.reruns_at_once = !traits.immediate_rerun.empty();

@@ -275,8 +275,8 @@ std::string reason_for_miss(const History& history, const Run& run, const Source
 bool outweighs_gap(const Run& run, const TrialRow& row) {
   if (row.differs_only_in_dates && row.harms.size() == 1) return false;
   if (run.is_next_day && (run.is_stuck || run.awaits_retry)) return false;  // doubt_unjudged_run() reports it
-  if (run.starts_with(FaultAction::expired_key)) return false;  // assume_retry_window() asks about it
-  if (run.starts_with(FaultAction::backlog)) return true;       // only the user can tell a digest from a loss
+  if (run.starts_with(FaultAction::expired_later)) return false;  // assume_retry_window() asks about it
+  if (run.starts_with(FaultAction::backlog)) return true;  // only the user can tell a digest from a loss
   return !row.harms.empty();
 }
 
@@ -354,8 +354,7 @@ std::string gap_in(const TrialOptions& options, const History& history, const Ru
     return "two payments in one run (one mail or change for both is a loss, unless it is a digest)";
   if (const std::string keys = keys_beyond_known_retries(history, run);
       !keys.empty() && row.outcome == Outcome::twice)
-    return "a redelivery after the end of " + keys +
-           " (it repeats the work, but your sender may not retry so late)";
+    return "whether your sender still retries after " + keys + " has expired";
   if (run.is_reference()) return gap_in_reference(history, run, row);
   if (run.target_role == JobRole::declined && !run.has_hit() && !run.is_stuck)
     return "a declined charge (your consumer did not request the charge in time)";

@@ -65,53 +65,60 @@ class QuestionList {
       if (is_asked && (!is_waiting || each.is_copy)) by_place[each.place].push_back(each);
     }
     const std::string fault = run.is_serial() ? fault_name(run.faults, source_of(options_)) : kCrowdName;
+    std::map<std::string, Deviations> by_entry;
     for (const auto& [place, deviations] : by_place) {
-      Question& question = question_for(place.name);
-      Differences news;
-      Deviations new_rows;
-      for (const Deviation& each : deviations) {
-        if (is_sent(place) || each.kind == Allowance::missing || !may_be_harmless(history_, each))
-          question.is_suggested = false;
-        if (!add_entry(question, covering_entry(each, deviations), each.kind)) continue;
-        const Difference& difference = news.emplace_back(difference_of(each));
-        if (each.column.empty()) new_rows.push_back(each);
-        question.lines.push_back(
-            each.name() +
-            (each.column.empty() && !each.marks.empty() ? "[" + entry_for(each).selector + "]" : "") + ": " +
-            difference.values + (each.kind == Allowance::declined ? " for a payment that failed" : "") +
-            ", after \"" + fault + '"');
-        if (!is_damage(history_, each))
-          add_doubt(question, "a fault changed " + each.name() + " (" + name_of(each.kind) + ")", "");
-      }
-      if (news.empty()) continue;
-      std::vector<std::string> evidence = evidence_of(options_, history_, run, news);
-      for (const Deviation& each : new_rows) add_labels(each, evidence);
-      question.cases.push_back({fault, std::move(evidence)});
+      for (const Deviation& each : deviations) by_entry[covering_entry(each, deviations)].push_back(each);
     }
+    for (const auto& [entry, deviations] : by_entry) add_case(run, fault, entry, deviations);
   }
 
   // `doubt` is a sentence that a baseline may have stored.
   void add_unjudged(const Deviation& write, const std::string& entry, const std::string& doubt,
                     std::string advice) {
-    Question& question = question_for(write.place.name);
+    Question& question = question_for(write.place.name, entry);
     question.is_suggested = false;
     if (!question.doubts.contains(doubt)) question.lines.push_back(doubt);
     add_doubt(question, doubt, std::move(advice));
-    if (add_entry(question, entry, write.kind))
+    if (add_kind(question, write.kind))
       question.cases.push_back({"", {write.name() + ": " + write.contrast.text()}});
   }
 
  private:
-  Question& question_for(const std::string& place) {
-    const auto found = std::ranges::find(answer_.questions, place, &Question::place);
-    return found != answer_.questions.end() ? *found : answer_.questions.emplace_back(Question{place});
+  void add_case(const Run& run, const std::string& fault, const std::string& entry,
+                const Deviations& deviations) {
+    const StorePlace& place = deviations.front().place;
+    Question& question = question_for(place.name, entry);
+    Differences news;
+    Deviations new_rows;
+    for (const Deviation& each : deviations) {
+      if (is_sent(place) || each.kind == Allowance::missing || !may_be_harmless(history_, each))
+        question.is_suggested = false;
+      question.is_money = question.is_money || holds_money(history_, place, each.column);
+      if (!add_kind(question, each.kind)) continue;
+      const Difference& difference = news.emplace_back(difference_of(each));
+      if (each.column.empty()) new_rows.push_back(each);
+      question.lines.push_back(
+          each.name() +
+          (each.column.empty() && !each.marks.empty() ? "[" + entry_for(each).selector + "]" : "") + ": " +
+          difference.values + (each.kind == Allowance::declined ? " for a payment that failed" : "") +
+          ", after \"" + fault + '"');
+      if (!is_damage(history_, each))
+        add_doubt(question, "a fault changed " + each.name() + " (" + name_of(each.kind) + ")", "");
+    }
+    if (news.empty()) return;
+    std::vector<std::string> evidence = evidence_of(options_, history_, run, news);
+    for (const Deviation& each : new_rows) add_labels(each, evidence);
+    question.cases.push_back({fault, std::move(evidence)});
   }
 
-  // Returns whether the entry is new.
-  bool add_entry(Question& question, std::string entry, Allowance kind) {
-    boost::replace_first(entry, question.place, filter().without_secret(question.place));
-    return question.entries[entry].insert(kind).second;
+  Question& question_for(const std::string& place, std::string entry) {
+    boost::replace_first(entry, place, filter().without_secret(place));
+    const auto found = std::ranges::find(answer_.questions, entry, &Question::entry);
+    return found != answer_.questions.end() ? *found : answer_.questions.emplace_back(Question{place, entry});
   }
+
+  // Returns whether the kind is new.
+  static bool add_kind(Question& question, Allowance kind) { return question.kinds.insert(kind).second; }
 
   void add_doubt(Question& question, const std::string& doubt, std::string advice) {
     question.doubts.insert(doubt);
@@ -223,6 +230,7 @@ void add_questions(const TrialOptions& options, const History& history, const Qu
           "Ackboard compared only places that look like bookkeeping, so it may not see your consumer's work",
           "If the work is in another store, count it with --effect NAME=COMMAND.");
   }
+  std::ranges::stable_partition(answer.questions, &Question::is_money);
   // A trial that stopped early has not met every difference.
   const bool is_complete = options.fault.empty() && options.share == nullptr &&
                            std::ranges::none_of(runs_of(answer), is_break, &TrialRow::outcome);

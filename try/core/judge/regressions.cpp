@@ -91,8 +91,9 @@ std::vector<Sighting> sightings_in(const TrialRow& row) {
   if (row.outcome == Outcome::holds) return all;
   const auto add = [&](const std::set<DamagedPlace>& places, bool is_inconclusive) {
     for (const DamagedPlace& each : places)
-      all.push_back({{is_inconclusive, each.place, each.kind, row.families.front(), extent_at(row, each)},
-                     row.families});
+      all.push_back(
+          {{is_inconclusive, each.place, each.kind, row.families.front(), extent_at(row, each), each.stake},
+           row.families});
   };
   add(row.damage, !is_break(row.outcome));
   add(row.accepted_damage, false);
@@ -302,10 +303,12 @@ void compare_with_known(const TrialOptions& options, const History& history,
   result.weakenings = weakenings_of(options, answer.summary, before);
   const bool has_stopped = !options.keeps_going && std::ranges::any_of(rows, is_new_failure);
   const bool is_whole = !has_stopped && result.weakenings.empty() && !answer.doubts.contains(kCannotGoOn);
-  for (const KnownFailure& entry : before.failures) {
-    if (std::ranges::any_of(seen, [&](const Sighting& each) {
-          return each.is_of(options, entry) || each.is_miss_like(options, entry);
-        })) {
+  for (KnownFailure entry : before.failures) {
+    const auto again = std::ranges::find_if(seen, [&](const Sighting& each) {
+      return each.is_of(options, entry) || each.is_miss_like(options, entry);
+    });
+    if (again != seen.end()) {
+      entry.stake = again->own.stake;
       result.known.insert(entry);
     } else if (is_whole && is_gone(entry, rows)) {
       result.gone.insert(entry);

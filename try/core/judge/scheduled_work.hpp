@@ -6,7 +6,11 @@
 namespace ackboard::trial {
 
 // Whether the first payment becomes due in a period in which the job does not run.
-inline bool misses_a_run(const Run& run) { return run.starts_with(FaultAction::missed_run); }
+inline bool misses_a_run(const Run& run) {
+  return run.starts_with(FaultAction::missed_run);
+}  // Whether the job runs in further periods after it has finished the first payment.
+inline bool has_more_runs(const Run& run) { return run.starts_with(FaultAction::more_runs); }
+
 // Whether a request or mail that names no payment is for a row from before the trial, which a skipped period
 // has made due.
 bool is_for_old_row(const History& history, const Run& run);

@@ -114,7 +114,7 @@ bool Choices::can_send(WorkloadKind workload) const {
     case WorkloadKind::more_runs:
       return can_.repeats_later;
     case WorkloadKind::after_expiry:
-      return can_repeat() && !expiring_rows(history, history.runs.at(history.fault_free_runs - 1)).empty();
+      return can_repeat();
     case WorkloadKind::new_work:
       return can_.adds_work && batches;
     case WorkloadKind::batch:
@@ -223,6 +223,7 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
 bool Choices::allows(const FaultKind& kind) const {
   if (source_has(source, SourceProperty::finds_due_work) && kind.makes(Move::redeliver) && !runs_twice_)
     return false;
+  if (kind.workload == WorkloadKind::after_expiry && !has_keys_to_end(history, kind.action)) return false;
   if (kind.is_in_same_second &&
       !(kind.workload == WorkloadKind::listed ? can_.dates_sequence : can_.dates_older_event))
     return false;

@@ -104,7 +104,7 @@ class Pairs {
     return run.is_serial() && run.faults.size() == 1 && !run.has_other_types() && !run.has_sequence() &&
            !run.is_lockstep() && kind_of(run.faults.front().action).workload != WorkloadKind::backlog &&
            !run.starts_with(FaultAction::missed_run) && !run.starts_with(FaultAction::more_runs) &&
-           !run.starts_with(FaultAction::expired_key) && !run.makes(Move::add_work) &&
+           !run.ends_keys() && !run.makes(Move::add_work) &&
            !kind_of(run.faults.front().action).is_in_same_second &&
            kind_of(run.faults.front().action).stage < Stage::pairs &&
            (choices_.options.fault.empty() ? choices_.has_passed(run) : run.has_hit());

@@ -163,7 +163,7 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   }
   if (!has_made(Move::send_rival)) add_missing(choices, Feature::rival, answer);
   if (choices.history.traits.further.shifts_clock && !has_made(Move::shift_clock))
-    add_missing(choices, Feature::next_day, answer);
+    add_missing(choices, Feature::next_day, answer, choices.options.is_quick ? "remove --quick" : "");
   const auto runs = finished_runs(choices.history);
   if (!choices.history.baseline.operations.empty() && choices.options.setting("skip").empty() &&
       !choices.source.calls_api &&

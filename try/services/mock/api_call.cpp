@@ -236,6 +236,9 @@ ApiCall::ApiCall(const MockedHost& to, const HttpRequest& http, Product product,
   const std::optional<ApiEffect> known_effect = rules_for(request, {known}).effect;
   only_computes = host.is_provider() && known_effect == ApiEffect::none && !has_declared_effect();
   effect = effect_of(*this, procedure, known_effect);
+  reads_by_name = effect == ApiEffect::none && !request.is_lookup() && !logs_in && !known_effect &&
+                  !has_declared_effect() && host.file.rules.effect != ApiEffect::none &&
+                  request.method == "POST" && !is_graphql_query(request);
   request.sets = known_effect == ApiEffect::idempotent;
   appends = (has_declared_effect() ? effect : known_effect) == ApiEffect::once;
   operation = path_form_ =

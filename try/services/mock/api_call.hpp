@@ -40,8 +40,9 @@ struct ApiCall {
   ApiEffect effect = ApiEffect::none;
   // "/v1/charges" at the provider. Elsewhere "slack.com/api/chat.postMessage" or "example.com/users/* (PUT)".
   std::string operation;
-  std::string guessed_key;  // "the header Idempotency-Key", if no file says whether the API has keys
-  std::string ignored_key;  // the place of something that looks like a key, which the API does not read
+  bool reads_by_name = false;  // only a word in its path says that this request changes nothing
+  std::string guessed_key;     // "the header Idempotency-Key", if no file says whether the API has keys
+  std::string ignored_key;     // the place of something that looks like a key, which the API does not read
 
  private:
   void find_key(const HttpRequest& http, const std::string& key_field);

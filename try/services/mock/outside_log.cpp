@@ -78,10 +78,11 @@ void OutsideLog::add_call(const ApiCall& call, const ProviderAnswer& answer) {
   if (!call.writes() && !call.request.is_lookup() && !is_declared && history.runs.back().is_baseline()) {
     const std::string route = '"' + call.route_name() + "\" at " + host,
                       advice = R"(If it is an effect, set "effect": "once" for it in the response file.)";
-    if (call.logs_in) {
-      traits.notes.insert("Ackboard took " + route + " for a login, and did not count it. " + advice);
+    if (call.reads_by_name) {
+      traits.assumptions["reads:" + call.operation] = {route + " only reads", advice};
     } else {
-      traits.assumptions["reads:" + host + " " + call.route_name()] = {route + " only reads", advice};
+      traits.notes.insert("Ackboard took " + route + " for a " + (call.logs_in ? "login" : "read") +
+                          ", and did not count it. " + advice);
     }
   }
   const bool is_configured = call.has_response() || call.has_declared_effect();

@@ -2,12 +2,15 @@
 #include "try/services/proxy/tcp_proxy.hpp"
 
 #include "io/text/quoted_text.hpp"
+#include "try/core/compare/runs.hpp"
+#include "try/core/judge/recovery.hpp"
 #include "try/core/net/address.hpp"
 #include "try/services/proxy/plain_protocol.hpp"
 #include "try/services/proxy/proxy_forwarder.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/proxy/redis_errors.hpp"
 #include "try/services/proxy/redis_protocol.hpp"
+#include "try/services/proxy/redis_tables.hpp"
 #include "try/services/proxy/resp.hpp"
 
 namespace ackboard::trial {
@@ -96,17 +99,20 @@ class AnyProxy : public Service, private ServiceContext {
   Task<> expire_key(RowChange row) override {
     const auto server = std::ranges::find(servers_, row.place.store, &ProxiedServer::name);
     if (server == servers_.end()) co_return;
-    const std::string key = row.after.at("key");
-    if (!options.started_servers.contains(server->name) && recorder.job_or_account_in(key) == nullptr) {
-      assume_untested_is_safe(
-          "the expiry of " + row.place.name + " (use --proxy " + server->name + "=temporary)",
-          traits.assumptions);
-      co_return;
+    const std::string key = row.after.contains("key") ? row.after.at("key") : "";
+    Run& run = history.runs.back();
+    bool has_expired =
+        redis_key_form(key) == row.place.name &&
+        (options.started_servers.contains(server->name) || recorder.job_or_account_in(key) != nullptr);
+    if (has_expired) has_expired = co_await server->redis.reader.expire(key);
+    if (!has_expired) {
+      assume_untested_is_safe("the expiry of " + row.place.name + " (Ackboard could not end that key)",
+                              traits.assumptions);
+    } else if (run.expired.insert(row.place).second) {
+      recorder.trace(run, "The Redis key " + row.place.name + " expires, after " +
+                              recovery_text(std::chrono::seconds(info_at(history, row.place).lifetime_s)) +
+                              ".");
     }
-    const bool has_expired = co_await server->redis.reader.expire(key);
-    if (!has_expired)
-      history.runs.back().go_astray("the expiry of " + row.place.name + " (Redis refused it)");
-    if (has_expired) recorder.trace(history.runs.back(), "The Redis key " + row.place.name + " expires.");
   }
 
  private:

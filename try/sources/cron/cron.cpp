@@ -6,6 +6,7 @@
 
 #include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/end_state.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/recovery.hpp"
@@ -93,7 +94,7 @@ class CronSource : public Source, private SourceContext {
         co_await learn_from_execution(run);
       } else if (misses_a_run(run) && due_.front()->number == 1) {
         co_await miss_execution(run);
-      } else if (run.starts_with(FaultAction::more_runs) && due_.front()->number == 1) {
+      } else if (has_more_runs(run) && due_.front()->number == 1) {
         co_await execute_until_done(run);
         co_await execute_in_periods(run, kLaterPeriods);
         co_await close_first_payment(run);
@@ -440,16 +441,17 @@ class CronSource : public Source, private SourceContext {
     co_await waiter.idle_for(run, period_);
   }
 
-  // Returns in how many of these periods the first payment got a mail or a request.
+  // Returns in how many of these periods the first payment got a mail, a request or a row.
   Task<int> execute_in_periods(Run& run, int periods) {
     int busy_periods = 0;
+    co_await supervisor.stores.update();
     for (; periods > 0 && loop.is_ok(); --periods) {
-      const std::size_t before = sends_of(run.jobs.front());
+      const std::size_t before = additions_of(run);
       co_await skip_period(run);
       co_await execute(run);
-      if (sends_of(run.jobs.front()) > before) ++busy_periods;
+      co_await supervisor.stores.update();
+      if (additions_of(run) > before) ++busy_periods;
     }
-    co_await supervisor.stores.update();
     co_return busy_periods;
   }
 
@@ -459,9 +461,9 @@ class CronSource : public Source, private SourceContext {
     co_await execute_until_done(run);
     const int busy_periods = co_await execute_in_periods(run, kLaterPeriods);
     on_time_.emplace(history, run, began_at_);
-    const std::set<Harm> harms = judge_end_state(history, run).finding.harms;
     if (busy_periods != 1 || period_ < std::chrono::days(1) ||
-        !(harms.contains(Harm::duplicate_mail) || harms.contains(Harm::duplicate_charge)))
+        std::ranges::none_of(damaging_deviations(history, run),
+                             [](const Deviation& each) { return each.is_copy && each.column.empty(); }))
       co_return;
     const int further_periods = co_await execute_in_periods(run, kLaterPeriods);
     traits.further.repeats_later = further_periods == 0;

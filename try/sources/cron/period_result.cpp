@@ -85,10 +85,12 @@ void PeriodResult::ask_about(const PeriodResult& on_time, Millis period, bool ha
   }
 }
 
-std::size_t sends_of(const Job& job) {
-  std::size_t sends = job.mails;
-  for (const auto& operation : job.charges) sends += operation.second.size();
-  return sends;
+std::size_t additions_of(const Run& run) {
+  const Job& job = run.jobs.front();
+  std::size_t count = job.mails;
+  for (const auto& operation : job.charges) count += operation.second.size();
+  for (const RowChange& row : run.stores.rows) count += row.owner == job.id && row.before.empty() ? 1U : 0U;
+  return count;
 }
 
 bool repeats_mail_at_once(const History& history, const Job& job) {

@@ -30,9 +30,9 @@ class PeriodResult {
   std::map<std::string, Date> dates_;   // the latest one of each column, if it lies in the future
 };
 
-// The number of the job's mails and requests.
-std::size_t sends_of(const Job& job);
-// Whether it has one mail more often than one run without faults sends it.
+// The number of the first payment's mails, requests and new rows.
+std::size_t additions_of(const Run& run);
+// Whether the job has one mail more often than one run without faults sends it.
 bool repeats_mail_at_once(const History& history, const Job& job);
 bool has_dated_key(const Job& job);
 
