@@ -5,7 +5,8 @@
 //
 // The few earliest keys are in a sorted array, and the rest in a heap. Most events schedule a successor that
 // comes before all timers, so most events never enter the heap. The array has no cancelled event, and is
-// only empty if the heap is.
+// only empty if the heap is. In a crowded queue, events with one delay wait behind each other in lanes
+// (event_lanes.hpp), and only the first of a lane has its key in the array or the heap.
 //
 // Ties: at one instant, what was scheduled first happens first. A sequence number can be reserved ahead, for
 // events that are known now but put into the queue later (arrivals, leases).
@@ -21,6 +22,7 @@
 #include <vector>
 
 #include "sim/event_heap.hpp"
+#include "sim/event_lanes.hpp"
 #include "sim/inlining.hpp"
 #include "sim/time.hpp"
 
@@ -29,8 +31,8 @@ namespace ackboard {
 template <class Payload>
 class EventQueue {
  public:
-  using Slot = std::uint32_t;
-  static constexpr Slot kNoSlot = 0xFFFFFFFF;
+  using Slot = EventLanes::Slot;
+  static constexpr Slot kNoSlot = EventLanes::kNoSlot;
 
   struct Taken {
     Time at;
@@ -39,7 +41,9 @@ class EventQueue {
 
   void clear() {
     heap_.erase_if([](Key) { return true; });
+    lanes_ = {};
     slots_.clear();
+    taken_at_ = 0;
     first_free_ = kNoSlot;
     near_size_ = 0;
     cancelled_ = 0;
@@ -67,13 +71,18 @@ class EventQueue {
     if (bits_of(at) < times_[near_size_] && near_size_ < kMostNear) [[likely]] {
       set_near(++near_size_, bits_of(at), order);
     } else {
-      insert(bits_of(at), order);
+      insert_or_follow(bits_of(at), order);
     }
     return slot;
   }
 
   // The event will not happen. `slot` must be pending; its number is used again afterwards.
   [[gnu::noinline]] void cancel(Slot slot) {
+    if (lanes_.has(slot)) {
+      const bool has_key = lanes_[slot].leader == kNoSlot;
+      leave_lane(slot);
+      if (!has_key) return release_slot(slot);
+    }
     if (slots_[slot].next_free == kInHeap) {
       slots_[slot].next_free = kCancelled;
       // Most timeouts are cancelled long before they are due, and would otherwise fill the heap.
@@ -91,7 +100,9 @@ class EventQueue {
   }
 
   // How many events will still happen.
-  [[nodiscard]] std::size_t live() const { return near_size_ + heap_.size() - cancelled_; }
+  [[nodiscard]] std::size_t live() const {
+    return near_size_ + heap_.size() + lanes_.followers() - cancelled_;
+  }
   [[nodiscard]] bool empty() const { return near_size_ == 0; }
 
   // Whether an event is pending before (at, sequence).
@@ -107,7 +118,9 @@ class EventQueue {
   // Also removes the event. The next push() reuses its slot.
   ACKBOARD_INLINE Taken take() {
     const Taken taken{next_time(), next()};
-    shorten_near(slot_of(orders_[near_size_]));
+    const Slot slot = slot_of(orders_[near_size_]);
+    taken_at_ = times_[near_size_];
+    lanes_.has(slot) ? take_from_lane(slot) : shorten_near(slot);
     return taken;
   }
 
@@ -118,6 +131,11 @@ class EventQueue {
       const Key key = at < near_size_ ? near_key(near_size_ - at) : heap_[at - near_size_];
       const SlotRow& row = slots_[slot_of(key)];
       if (row.next_free != kCancelled) visit(time_of(key), sequence_of(key), row.payload);
+      if (!lanes_.has(slot_of(key))) continue;
+      for (Slot next = lanes_[slot_of(key)].follower; next != kNoSlot; next = lanes_[next].follower) {
+        const Key own = make_key(lanes_[next].time, lanes_[next].order);
+        visit(time_of(own), sequence_of(own), slots_[next].payload);
+      }
     }
   }
 
@@ -128,7 +146,9 @@ class EventQueue {
     Slot next_free = kNoSlot;  // kInHeap or kCancelled while its key is in the heap
   };
   static constexpr Slot kInHeap = kNoSlot - 1, kCancelled = kNoSlot - 2;
-  static constexpr std::size_t kMostNear = 14;
+  static constexpr std::size_t kMostNear = 22;
+  static constexpr std::size_t kFewestForLanes = 16;  // fewer events are sorted faster in the array
+  static constexpr std::size_t kSoon = 2;
   static constexpr unsigned kSlotBits = 24;
 
   static std::uint64_t bits_of(Time at) { return static_cast<std::uint64_t>(at.time_since_epoch().count()); }
@@ -150,7 +170,26 @@ class EventQueue {
 
   ACKBOARD_INLINE void release_slot(Slot slot) { slots_[slot].next_free = std::exchange(first_free_, slot); }
 
-  [[gnu::noinline]] void insert(std::uint64_t time, std::uint64_t order) {
+  [[gnu::noinline]] void insert_or_follow(std::uint64_t time, std::uint64_t order) {
+    // An event that is soon due is sorted in a few steps.
+    const bool is_soon = near_size_ > kSoon && time < times_[near_size_ - kSoon];
+    const bool is_crowded = near_size_ + lanes_.followers() >= kFewestForLanes || !heap_.empty();
+    if (is_soon || !is_crowded || !lanes_.add(slot_of(order), time, order, taken_at_)) insert(time, order);
+  }
+
+  ACKBOARD_INLINE void leave_lane(Slot slot) {
+    if (const Slot first = lanes_.remove(slot); first != kNoSlot)
+      insert(lanes_[first].time, lanes_[first].order);
+  }
+
+  [[gnu::noinline]] void take_from_lane(Slot slot) {
+    --near_size_;
+    leave_lane(slot);
+    if (near_size_ == 0) refill_near();
+    release_slot(slot);
+  }
+
+  ACKBOARD_INLINE void insert(std::uint64_t time, std::uint64_t order) {
     if (!heap_.empty() && make_key(time, order) > heap_[0]) return push_to_heap(make_key(time, order));
     std::size_t at = near_size_;
     for (; times_[at] < time || (times_[at] == time && orders_[at] < order); --at)
@@ -200,6 +239,8 @@ class EventQueue {
   std::array<std::uint64_t, kMostNear + 2> times_{UINT64_MAX}, orders_{};
   std::size_t near_size_ = 0;
   EventHeap heap_;
+  EventLanes lanes_;
+  std::uint64_t taken_at_ = 0;  // the time of the last event, from which a delay counts
   std::vector<SlotRow> slots_;
   Slot first_free_ = kNoSlot;
   std::size_t cancelled_ = 0;  // keys that are still in the heap

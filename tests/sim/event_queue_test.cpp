@@ -21,7 +21,8 @@ Time at(std::int64_t nanoseconds) { return kStart + Duration{nanoseconds}; }
 // A queue and what it should hold. Each payload says what its event is, so mixed-up payloads show.
 class Pair {
  public:
-  explicit Pair(std::uint64_t seed) : dice_(seed) {}
+  explicit Pair(std::uint64_t seed, std::vector<std::int64_t> delays = {})
+      : dice_(seed), delays_(std::move(delays)) {}
 
   void push() {
     const Time when = some_time();
@@ -121,11 +122,13 @@ class Pair {
  private:
   // Few different times, so that most events tie; now and then one far away.
   Time some_time() {
+    if (!delays_.empty()) return now_ + Duration{delays_[dice_.below(delays_.size())]};
     if (dice_.one_in(50)) return std::max(now_, kStart + kLongestDuration);
     return now_ + Duration{static_cast<std::int64_t>(dice_.below(4))};
   }
 
   Dice dice_;
+  std::vector<std::int64_t> delays_;  // empty: see some_time()
   Queue queue_;
   std::map<Pending, std::pair<Queue::Slot, std::uint64_t>> pending_;
   std::vector<std::uint64_t> reserved_;
@@ -184,6 +187,36 @@ TEST_CASE("timeouts that are cancelled long before they are due do not pile up")
   }
   CHECK(queue.live() == 41);
   CHECK(highest < 100);
+}
+
+TEST_CASE("events with a few fixed delays keep their order in a crowded queue, also if some are cancelled") {
+  for (std::uint64_t seed = 0; seed < 10; ++seed) {
+    CAPTURE(seed);
+    // The last two delays have the same low 32 bits.
+    Pair pair(seed, {0, 500, 10'000, 150'000, 150'000 + (std::int64_t{1} << 32U)});
+    for (int step = 0; step < 100; ++step) pair.push();
+    for (int step = 0; step < 2000; ++step) {
+      pair.random_step();
+      pair.check();
+      if (step % 50 == 0) pair.check_each();
+    }
+    Pair copy = pair;
+    copy.drain();
+    pair.drain();
+  }
+}
+
+TEST_CASE("a lane opens for the second pending event of a delay, and the third follows it") {
+  EventLanes lanes;
+  CHECK_FALSE(lanes.add(0, 100, 0, 0));
+  CHECK_FALSE(lanes.has(0));
+  CHECK_FALSE(lanes.add(1, 101, 1, 1));
+  CHECK(lanes.add(2, 102, 2, 2));
+  CHECK(lanes.add(3, 103, 3, 3));
+  CHECK(lanes.followers() == 2);
+  CHECK(lanes.remove(2) == EventLanes::kNoSlot);
+  CHECK(lanes.remove(1) == 3);
+  CHECK(lanes.followers() == 0);
 }
 
 TEST_CASE("a cleared queue starts again with sequence zero") {
