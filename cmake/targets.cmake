@@ -68,6 +68,15 @@ function(ackboard_library name)
   endif()
 endfunction()
 
+# ackboard_hot_files(FILE...)
+#
+# Optimizes files outside the engine that run for each event or row, also in a release build without ACKBOARD_OPTIMIZE_ALL.
+function(ackboard_hot_files)
+  if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT ACKBOARD_OPTIMIZE_ALL)
+    set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+  endif()
+endfunction()
+
 # ackboard_unity_groups(TARGET PATTERN...)
 #
 # Replaces the target's batches with one unit for each regular expression, which matches the start of a path in this folder.

@@ -1,1 +1,2 @@
 ackboard_library(explain LINK ackboard_io)
+ackboard_hot_files(time/bottleneck.cpp time/job_log.cpp time/replay.cpp time/time_account.cpp)

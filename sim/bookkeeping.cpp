@@ -1,20 +1,12 @@
 // The books of a run must balance: what was counted as it went must be what the rows add up to, and every
 // job, message and delivery must be in exactly one place. Checked at the end of every run, in release builds
 // too, because a wrong count is worse than none.
-#include <array>
 #include <string>
 
 #include "sim/stores/database.hpp"
 
 namespace ackboard {
 namespace {
-
-struct MessageSums {
-  std::array<std::uint64_t, 6> by_state{};
-  std::uint64_t deliveries = 0;
-  std::uint64_t redeliveries = 0;
-  std::uint64_t& operator[](MessageState state) { return by_state[static_cast<std::size_t>(state)]; }
-};
 
 // Collects the first thing that does not balance.
 class Books {
@@ -33,13 +25,8 @@ class Books {
   std::string fault_;
 };
 
-void check_messages(const State& state, Books& books) {
-  MessageSums sums;
-  for (const MessageRow& row : state.messages) {
-    ++sums[row.state];
-    sums.deliveries += row.deliveries;
-    sums.redeliveries += row.deliveries > 1 ? row.deliveries - 1 : 0;
-  }
+void check_messages(const State& state, MessageSums sums, Books& books) {
+  for (const MessageRow& row : state.messages) sums.add(row);
   const Counters& counters = state.counters;
   books.must_equal(counters.held, sums[MessageState::ready] + sums[MessageState::unsettled], "messages held");
   books.must_equal(counters.dead_lettered, sums[MessageState::dead_lettered], "messages dead-lettered");
@@ -106,7 +93,7 @@ void check_attempts(const State& state, const Tally& tally, Books& books) {
 std::string Simulation::check_books() const {
   if (state_.failed_check != nullptr) return state_.failed_check;
   Books books;
-  check_messages(state_, books);
+  check_messages(state_, finished_.messages, books);
   check_deliveries(state_, tally_, books);
   check_jobs(state_, tally_, books);
   check_record(board_, state_, books);

@@ -70,6 +70,11 @@ constexpr bool is_about_call(Signal signal) {
          signal == Signal::work_done || signal == Signal::store_timer;
 }
 
+// Whether Event::subject is a row of State::submissions.
+constexpr bool is_about_submission(Signal signal) {
+  return signal == Signal::publish_arrives || signal == Signal::confirm_arrives;
+}
+
 struct Event {
   PartId part{};
   Signal signal{};

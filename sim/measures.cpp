@@ -31,13 +31,17 @@ template <std::size_t PerMille>
 Amount latency(const Tally& tally, const Board&) {
   if (tally.latencies.empty()) return std::nullopt;
   const std::uint64_t rank = (std::uint64_t{tally.latencies.size()} * PerMille + 999) / 1000;
-  const auto [least, most] = std::minmax_element(tally.latencies.begin(), tally.latencies.end());
-  Duration low = *least, high = *most;
+  Duration low = tally.latencies[0], high = low;
+  for (std::size_t at = 1; at < tally.latencies.size(); ++at) {
+    low = std::min(low, tally.latencies[at]);
+    high = std::max(high, tally.latencies[at]);
+  }
   while (PerMille < 1000 && low < high) {
     const Duration middle = low + (high - low) / 2;
     Duration below = low, above = high;
     std::uint64_t count = 0;
-    for (const Duration each : tally.latencies) {
+    for (std::size_t at = 0; at < tally.latencies.size(); ++at) {
+      const Duration each = tally.latencies[at];
       count += std::uint64_t{each <= middle};
       below = std::max(below, each <= middle ? each : low);
       above = std::min(above, each <= middle ? high : each);

@@ -63,10 +63,9 @@ Simulation::Verdict Simulation::fault_of_moment(const Event& event) const {
 
 // What comes when all is over hits nothing.
 bool Simulation::goes_on() const {
-  bool any = state_.counters.held > 0 ||
-             std::any_of(state_.submissions.begin(), state_.submissions.end(), [](const SubmissionRow& row) {
-               return row.state == SubmissionState::waiting || row.state == SubmissionState::unconfirmed;
-             });
+  bool any = state_.counters.held > 0 || state_.submissions.any_of([](const SubmissionRow& row) {
+    return row.state == SubmissionState::waiting || row.state == SubmissionState::unconfirmed;
+  });
   state_.queue.for_each(
       [&](Time, std::uint64_t, const Event& pending) { any = any || pending.signal < Signal::crash; });
   return any;

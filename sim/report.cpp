@@ -14,22 +14,14 @@ RunProgress progress_of(const Simulation& simulation) {
 RunReport run_to_report(const Board& board, const RunOptions& options, const std::vector<Goal>& goals,
                         const KeepGoing& keep_going) {
   constexpr std::uint64_t kEventsBetweenQuestions = 65'536;
-  constexpr std::size_t kRowsWorthDropping = 16'384;
   bool interrupted = false;
   Simulation simulation(board);
   simulation.reset(options);
-  const State& state = simulation.state();
-  const auto rows = [&state] {
-    return state.deliveries.size() - state.deliveries.first() + state.calls.size() - state.calls.first();
-  };
-  // Waiting until the rows have doubled keeps the cost of moving the others linear.
-  for (std::size_t most_rows = kRowsWorthDropping;
-       !interrupted && simulation.step(kEventsBetweenQuestions);) {
+  while (!interrupted && simulation.step(kEventsBetweenQuestions)) {
     interrupted = keep_going && !keep_going(progress_of(simulation));
-    if (rows() < most_rows) continue;
-    simulation.drop_finished_rows();
-    most_rows = kRowsWorthDropping + 2 * rows();
+    simulation.drop_rows_if_many();
   }
+  simulation.drop_rows_if_many();
   RunReport report = report_of(simulation, goals);
   report.interrupted = interrupted;
   return report;
@@ -73,12 +65,13 @@ std::vector<std::size_t> idle_faults(const Board& board, const std::vector<std::
 
 RunReport run_and_judge(const Board& board, std::uint64_t seed, const std::vector<Goal>& goals,
                         const KeepGoing& keep_going) {
-  return run_to_report(board, {.seed = seed, .keep = Keep::fingerprint}, goals, keep_going);
+  return run_to_report(board, {.seed = seed, .keep = Keep::fingerprint, .drops_rows = true}, goals,
+                       keep_going);
 }
 
 RunReport run_without_fingerprint(const Board& board, std::uint64_t seed, const std::vector<Goal>& goals,
                                   const KeepGoing& keep_going) {
-  return run_to_report(board, {.seed = seed}, goals, keep_going);
+  return run_to_report(board, {.seed = seed, .drops_rows = true}, goals, keep_going);
 }
 
 }  // namespace ackboard

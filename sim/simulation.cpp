@@ -73,8 +73,6 @@ void Simulation::reset_jobs() {
       row.missing = missing;
     messages += part.jobs * board_.parts[index(board_.links[index(part.links.front())].server)].queues.size();
   }
-  state_.submissions.resize(board_.jobs);
-  for (std::uint32_t job = 0; job < board_.jobs; ++job) state_.submissions[job].job = JobId{job};
   state_.effects.resize(std::size_t{board_.jobs} * board_.most_effects);
   state_.record.resize(board_.record_rows);
   // A table that grows is in memory twice while it is copied. The spare rows are for retries.
@@ -84,10 +82,27 @@ void Simulation::reset_jobs() {
   state_.deliveries.reserve(messages);
 }
 
+void Simulation::reset_submissions(bool drops_rows) {
+  SplitLog<SubmissionRow>& rows = state_.submissions;
+  if (!drops_rows) {
+    rows.range(0).resize(board_.jobs);
+    for (std::uint32_t job = 0; job < board_.jobs; ++job) rows.range(0)[job].job = JobId{job};
+    return;
+  }
+  for (const Part& part : board_.parts) {
+    if (part.jobs == 0) continue;
+    require(index(part.first_job) == rows.size(), "the producers are not in the order of their jobs");
+    rows.range(rows.ranges() - 1).reserve(part.jobs);
+    rows.split(static_cast<std::uint32_t>(part.first_job) + part.jobs);
+  }
+}
+
 void Simulation::reset(const RunOptions& options) {
   state_ = initial_;
   reset_jobs();
-  dropped_deliveries_ = {};
+  reset_submissions(options.drops_rows);
+  finished_ = {};
+  rows_after_drop_ = 0;
   entries_.clear();
   if (watched_ != nullptr || !injections_.empty()) {
     watched_ = nullptr;
@@ -150,6 +165,11 @@ bool Simulation::step(std::uint64_t events) {
   while (events-- > 0 && take_a_step()) {
   }
   return !ended_;
+}
+
+void Simulation::step_until(Time last) {
+  while (!ended_ && state_.queue.has_until(last) && take_a_step()) {
+  }
 }
 
 // `deadline_` is at the latest the end of what can be counted, 292 years.
@@ -222,14 +242,16 @@ std::uint64_t Simulation::unseed() const {
 }
 
 EntryId Simulation::append_entry(const Entry& entry) {
-  const std::uint64_t part = entry.part == kNoPart ? 0 : board_.parts[index(entry.part)].name_hash;
-  const std::array<std::uint64_t, 4> words{
-      static_cast<std::uint64_t>(entry.at.time_since_epoch().count()), part,
-      (static_cast<std::uint64_t>(entry.job) << 32U) | static_cast<std::uint64_t>(entry.message),
-      (static_cast<std::uint64_t>(entry.delivery) << 8U) | static_cast<std::uint64_t>(entry.what)};
-  state_.fingerprint = XXH3_64bits_withSeed(words.data(), sizeof(words), state_.fingerprint);
+  if (keep_ != Keep::entries) {
+    const std::uint64_t part = entry.part == kNoPart ? 0 : board_.parts[index(entry.part)].name_hash;
+    const std::array<std::uint64_t, 4> words{
+        static_cast<std::uint64_t>(entry.at.time_since_epoch().count()), part,
+        (static_cast<std::uint64_t>(entry.job) << 32U) | static_cast<std::uint64_t>(entry.message),
+        (static_cast<std::uint64_t>(entry.delivery) << 8U) | static_cast<std::uint64_t>(entry.what)};
+    state_.fingerprint = XXH3_64bits_withSeed(words.data(), sizeof(words), state_.fingerprint);
+  }
   ++state_.counters.entries;
-  if (keep_ == Keep::trace) entries_.push_back(entry);
+  if (keep_ != Keep::fingerprint) entries_.push_back(entry);
   return EntryId{static_cast<std::uint32_t>(state_.counters.entries)};
 }
 

@@ -20,6 +20,7 @@
 #include "sim/board.hpp"
 #include "sim/entry.hpp"
 #include "sim/event.hpp"
+#include "sim/finished_rows.hpp"
 #include "sim/random.hpp"
 #include "sim/reach.hpp"
 #include "sim/state.hpp"
@@ -34,6 +35,7 @@ enum class Keep : std::uint8_t {
   tally,        // the fastest
   fingerprint,  // and a hash of all entries
   trace,        // and the entries
+  entries,      // the entries without their hash
 };
 
 struct RunOptions {
@@ -41,6 +43,7 @@ struct RunOptions {
   Keep keep = Keep::tally;
   std::uint64_t event_limit = 0;  // 0: default_event_limit(board)
   bool has_long_faults = false;   // a fault longer than kLongFault may be injected after the start
+  bool drops_rows = false;  // the caller will drop finished rows, and reads none of a job before it arrives
 };
 
 // The limits of events, for all commands. A run that comes to the first never settles: 10 million, and 100
@@ -93,11 +96,24 @@ class Simulation {
   void reset(const RunOptions& options);
   bool step();                                  // one event; false when the run has ended
   bool step(std::uint64_t events);              // that many events, or fewer if the run ends
+  void step_until(Time last);                   // the events up to that time, unless the run ends first
   const Tally& finish();                        // sums up; may be called at any moment between events
   void give_up() { end(Ending::event_limit); }  // it would go on for ever
 
   // Saves memory in a long run, and changes no result. The state cannot be saved or hashed afterwards.
   void drop_finished_rows();
+  // Drops only requests, and only if there are many. The state can still be saved and hashed.
+  void drop_many_requests();
+  // Calls drop_finished_rows() if that is worth its time. After the last event, it also frees their memory.
+  void drop_rows_if_many();
+  // Visits the MessageRow of each dead letter, dropped or not, in the order of the messages.
+  template <class Visit>
+  void for_each_dead_letter(Visit visit) const {
+    for (const MessageRow& row : finished_.dead_letters) visit(row);
+    for (const MessageRow& row : state_.messages) {
+      if (row.state == MessageState::dead_lettered) visit(row);
+    }
+  }
 
   [[nodiscard]] const Board& board() const { return board_; }
   [[nodiscard]] Time now() const { return state_.now; }
@@ -324,9 +340,6 @@ class Simulation {
   // How long work takes that should take `usual`. `point`: of question `working`.
   Duration time_of_work(const FaultPoint& point, Duration usual, std::uint32_t delivery, EntryId& entry);
 
-  [[nodiscard]] double exponential(const Stream& stream, std::uint64_t job, std::uint32_t attempt) {
-    return stream.exponential(job, attempt, 0, state_.counters.draws);
-  }
   [[nodiscard]] Duration draw(const Delay& delay, PartId part, DrawKey key) {
     return delay.is_fixed() ? delay.mean : draw_from(delay, streams_[index(part)], key);
   }
@@ -349,6 +362,7 @@ class Simulation {
   Duration draw_from(const Delay& delay, const Stream& stream, DrawKey key);
   ACKBOARD_INLINE inline bool take_a_step();
   void reset_jobs();
+  void reset_submissions(bool drops_rows);
   void handle(const Event& event) {
     if (event.signal < Signal::connected) {
       view(event.part).on_event(*this, event.part, event);
@@ -439,7 +453,8 @@ class Simulation {
   State initial_;  // without the tables that reset_jobs() fills
   Tally tally_;
   Reach reach_;
-  std::array<std::uint64_t, 4> dropped_deliveries_{};  // by BrokerSide
+  FinishedRows finished_;
+  std::size_t rows_after_drop_ = 0;
   std::vector<std::uint8_t> fates_;  // job x queue, of the jobs that lack an effect; empty until needed
   std::vector<Entry> entries_;
   std::vector<PartView> views_;

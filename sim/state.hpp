@@ -7,6 +7,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "sim/effects.hpp"
@@ -304,6 +305,7 @@ struct KeptRow {  // a key that will be forgotten, in the order in which they we
   std::uint64_t key = 0;
   Time at{};
   std::uint32_t next = kNone;  // of the same part
+  JobId job{};
   MessageId message{};
   std::uint32_t number = 0;  // of the delivery that stored the key
   EntryId entry = kNoEntry;
@@ -312,7 +314,7 @@ struct KeptRow {  // a key that will be forgotten, in the order in which they we
     to.add_exact(at);  // RunJudge works out when a key's expiry ends a loop
   }
 };
-static_assert(sizeof(KeptRow) == 32);
+static_assert(sizeof(KeptRow) == 40);
 
 // A row whose type a store kind declares; see Request::row(). The rows are sorted by key.
 struct StoreRow {
@@ -407,18 +409,20 @@ struct State {
   Duration skipped{};  // in rounds of a loop that a search did not simulate; it only ages keys
   EventQueue<Event> queue;
   RowVector<JobRow> jobs;
-  RowVector<SubmissionRow> submissions;  // the first of each job, then the others as they come
-  RowVector<EffectRow> effects;          // job x most_effects
-  RowVector<UndoRow> undos;              // as `effects`, on a board with undos or a minimum
-  RowVector<TotalRow> totals;            // by cell; see entities.hpp
-  RowVector<std::int64_t> reads;         // delivery x Board::read_columns; see read_by()
+  // The first of each job, then the others as they come. With RunOptions::drops_rows, the jobs of each
+  // producer and the others are ranges of their own, and a job gets its row when it arrives.
+  SplitLog<SubmissionRow> submissions;
+  RowVector<EffectRow> effects;   // job x most_effects
+  RowVector<UndoRow> undos;       // as `effects`, on a board with undos or a minimum
+  RowVector<TotalRow> totals;     // by cell; see entities.hpp
+  RowVector<std::int64_t> reads;  // delivery x Board::read_columns; see read_by()
   RowVector<ScanRow> scans;
   RowVector<RelayedRow> relayed;  // job x brokers without users
   RowVector<Time> known;          // job x brokers that drop repeats: its first publish; kNever: none
   RowVector<OutboxRow> outbox;    // of all databases, in the order in which they were committed
-  RowVector<MessageRow> messages;
-  RowVector<Time> enqueued;     // by message, where the retention of a dead letter counts from then
-  RowVector<MessageId> places;  // of all queues, in the order in which they were taken
+  RowLog<MessageRow> messages;
+  RowVector<Time> enqueued;  // by message, where the retention of a dead letter counts from then
+  RowLog<MessageId> places;  // of all queues, in the order in which they were taken
   RowLog<DeliveryRow> deliveries;
   RowVector<AttemptRow> attempts;          // of all consumers
   RowVector<TransactionRow> transactions;  // one for each attempt row, then commits that were left behind
@@ -444,6 +448,14 @@ struct State {
   Counters counters;
   std::uint64_t fingerprint = 0;
   const char* failed_check = nullptr;  // the first Simulation::require() that failed
+
+  // The rows of `outbox` whose submissions have not been dropped. All earlier ones are sent.
+  [[nodiscard]] std::span<const OutboxRow> open_outbox() const {
+    const auto first = std::partition_point(outbox.begin(), outbox.end(), [this](const OutboxRow& row) {
+      return !submissions.has(index(row.submission));
+    });
+    return std::span(outbox.data(), outbox.size()).subspan(static_cast<std::size_t>(first - outbox.begin()));
+  }
 
   // About how much memory a copy takes: all that grows with the jobs.
   [[nodiscard]] std::size_t bytes() const {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <cassert>
 
 #include "sim/simulation.hpp"
 
@@ -107,6 +108,7 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
                outbox, messages, enqueued, places, deliveries, attempts, transactions, waiting, calls, record,
                keys, kept, store_rows, load, ready, unsettled, staged, next_consumer, partitions, members,
                positions, links, parts, part_bytes, fault_hits, counters, fingerprint, failed_check] = state_;
+  assert(submissions.ranges() == 1 && messages.first() == 0);
   hashed_events_.clear();
   queue.for_each([this](Time at, std::uint64_t sequence, const Event& event) {
     hashed_events_.push_back({at, sequence, event});
@@ -115,9 +117,9 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
 
   StateHasher hash(*this, kind);
   hash.add_exact(hash.history(now - kStart), skipped, failed_check != nullptr);
-  hash_tables(hash, jobs, submissions, effects, undos, totals, scans, relayed, outbox, messages, attempts,
-              transactions, waiting, keys, kept, store_rows, staged, partitions, members, positions, links,
-              parts,
+  hash_tables(hash, jobs, submissions.range(0), effects, undos, totals, scans, relayed, outbox, messages,
+              attempts, transactions, waiting, keys, kept, store_rows, staged, partitions, members, positions,
+              links, parts,
               std::span(deliveries.size() == 0 ? nullptr : &deliveries[0], deliveries.size())
                   .subspan(first_delivery));
   for (const PendingEvent& pending : hashed_events_) hash_event(pending, state_, hash);

@@ -18,12 +18,11 @@ constexpr std::uint8_t kDeadLettered = 2;
 }  // namespace
 
 const Tally& Simulation::finish() {
-  std::vector<Duration> latencies = std::move(tally_.latencies);
+  Latencies latencies = std::move(tally_.latencies);
   std::vector<EffectSum> effects = std::move(tally_.effects);
   std::vector<std::uint64_t> outcomes = std::move(tally_.outcomes);
   outcomes.assign(board_.outcomes.size(), 0);
-  latencies.clear();
-  latencies.reserve(board_.jobs);
+  latencies.clear(board_.jobs);
   tally_ = {};
   tally_.latencies = std::move(latencies);
   tally_.effects = std::move(effects);
@@ -44,7 +43,8 @@ const Tally& Simulation::finish() {
 
 // Of which somebody was to hear.
 bool Simulation::is_any_in_outbox() const {
-  return std::any_of(state_.outbox.begin(), state_.outbox.end(), [this](const OutboxRow& row) {
+  const std::span<const OutboxRow> rows = state_.open_outbox();
+  return std::any_of(rows.begin(), rows.end(), [this](const OutboxRow& row) {
     const bool is_sent = state_.submissions[index(row.submission)].state == SubmissionState::accepted;
     return !is_sent && broker_behind(row.store) != kNoPart;
   });
@@ -53,13 +53,12 @@ bool Simulation::is_any_in_outbox() const {
 // No job is still to be asked for, and no publish is on its way or may be repeated.
 bool Simulation::nothing_comes() const {
   if (state_.queue.empty()) return board_.schedulers.empty() || !scans_without_end(*this);
-  bool comes =
-      std::any_of(state_.submissions.begin(), state_.submissions.end(), [](const SubmissionRow& row) {
-        return row.state != SubmissionState::accepted && row.state != SubmissionState::told_failed;
-      });
+  bool comes = state_.submissions.any_of([](const SubmissionRow& row) {
+    return row.state != SubmissionState::accepted && row.state != SubmissionState::told_failed;
+  });
   state_.queue.for_each([&](Time, std::uint64_t, const Event& event) {
     comes = comes || event.signal == Signal::publish_arrives || event.signal == Signal::asked_again ||
-            event.signal == Signal::scan_due;
+            event.signal == Signal::scan_due || event.signal == Signal::job_due;
   });
   return !comes;
 }
@@ -224,10 +223,9 @@ void Simulation::count_missing(JobId job, const JobEnd& end, const Part& broker,
 // Every job has its effects or was set aside.
 void Simulation::count_completion() {
   Time completed = tally_.last_applied_at;
-  for (const MessageRow& row : state_.messages) {
-    if (row.state != MessageState::dead_lettered || end_of(*this, row.job).is_applied) continue;
-    completed = std::max(completed, row.since);
-  }
+  for_each_dead_letter([&](const MessageRow& row) {
+    if (!end_of(*this, row.job).is_applied) completed = std::max(completed, row.since);
+  });
   for (std::uint32_t job = 0; tally_.withdrawn > 0 && job < board_.jobs; ++job) {
     if (is_applied(JobId{job})) continue;
     for (std::size_t effect = 0; effect < board_.most_effects; ++effect) {
@@ -253,8 +251,8 @@ void Simulation::mark_fates() {
   };
   for (const MessageRow& row : state_.messages) {
     if (row.state == MessageState::ready || row.state == MessageState::unsettled) mark_message(row, kHeld);
-    if (row.state == MessageState::dead_lettered) mark_message(row, kDeadLettered);
   }
+  for_each_dead_letter([&](const MessageRow& row) { mark_message(row, kDeadLettered); });
   for (const DeliveryRow& row : state_.deliveries) {
     const LinkRow& link = state_.links[index(row.link)];
     const bool arrives = row.client_side == ClientSide::travelling && row.session == link.client_session;
@@ -274,7 +272,7 @@ void Simulation::mark_fates() {
       mark_message(state_.messages[index(state_.deliveries[state_.calls[event.subject].delivery].message)],
                    kHeld);
   });
-  for (const OutboxRow& row : state_.outbox) {
+  for (const OutboxRow& row : state_.open_outbox()) {
     const SubmissionRow& submission = state_.submissions[index(row.submission)];
     const PartId broker = broker_behind(row.store);
     if (broker != kNoPart && submission.state != SubmissionState::accepted)
@@ -326,7 +324,7 @@ PartId Simulation::broker_behind(PartId store) const {
 }
 
 void Simulation::count_deliveries() {
-  std::array<std::uint64_t, 4> by_side = dropped_deliveries_;
+  std::array<std::uint64_t, 4> by_side = finished_.deliveries;
   for (const DeliveryRow& row : state_.deliveries) {
     tally_.deliveries_running += std::uint64_t{row.client_side == ClientSide::running};
     ++by_side[index(row.broker_side)];

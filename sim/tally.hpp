@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/latencies.hpp"
 #include "sim/state_hasher.hpp"
 #include "sim/time.hpp"
 
@@ -86,10 +87,10 @@ struct Tally {
   std::optional<Time> completed_at;  // nothing if a job neither has its effects nor was set aside
   std::optional<Time> drained_at;    // nothing if a broker still holds something
   Time first_published{};
-  Time last_applied_at{};           // when the last job had all its effects
-  std::string fault;                // a broken invariant of the engine, found by the books; empty: none
-  std::vector<Duration> latencies;  // publish to the last missing effect, of the applied jobs in order
-  std::vector<EffectSum> effects;   // of each broker, in the order of the parts, as many as it has effects
+  Time last_applied_at{};          // when the last job had all its effects
+  std::string fault;               // a broken invariant of the engine, found by the books; empty: none
+  Latencies latencies;             // publish to the last missing effect, of the applied jobs in order
+  std::vector<EffectSum> effects;  // of each broker, in the order of the parts, as many as it has effects
 
   std::vector<std::uint64_t> outcomes;  // accepted jobs, for each of Board::outcomes
   std::uint64_t wrong_outcomes = 0;

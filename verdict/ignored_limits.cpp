@@ -70,7 +70,7 @@ class LimitWatch {
 
 bool run_exceeds(const Board& board, std::uint64_t seed, const IgnoredLimit& limit) {
   const RunRecipe recipe{&board, seed};
-  RunPass pass(recipe, Keep::trace);
+  RunPass pass(recipe, Keep::entries);
   LimitWatch watch(limit, pass.simulation());
   while (!watch.is_exceeded() && pass.step()) {
     for (const Entry& entry : pass.entries()) watch.read(entry);

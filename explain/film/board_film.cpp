@@ -268,7 +268,7 @@ class StayCollector {
   }
 
   const Board& board_;
-  std::span<const MessageRow> messages_;
+  const RowLog<MessageRow>& messages_;
   BoardFilm& film_;
   TotalReplay totals_{board_};
   bool follows_waiver_ = false;  // the next entry only counts a skipped step as applied

@@ -80,11 +80,12 @@ std::optional<TimeUse> BottleneckProbe::behind_abandoned(const MessageRow& messa
   std::int64_t left =
       is_group ? 1 : board_.params<BrokerParams>(limit.part).unsettled_limit.value_or(0) / 2 + 1;
   for (const MessageId id : abandoned_) {
+    if (index(id) < state_.messages.first()) continue;
     const MessageRow& other = state_.messages[index(id)];
+    if (other.state != MessageState::unsettled) continue;
     const DeliveryRow& delivery = state_.deliveries[index(other.latest)];
-    if (other.state != MessageState::unsettled || other.queue != message.queue ||
-        (is_group && other.partition != message.partition) || delivery.client_side == ClientSide::running ||
-        --left > 0)
+    if (other.queue != message.queue || (is_group && other.partition != message.partition) ||
+        delivery.client_side == ClientSide::running || --left > 0)
       continue;
     const bool has_lease = !delivery.is_delayed && board_.parts[index(limit.part)].queue_kind->is_timed();
     return has_lease ? TimeUse{Spent::earlier_lease, limit.part} : while_unsettled(other);

@@ -27,51 +27,20 @@ JobId job_ending_at(const Simulation& run, Time time) {
   for (std::uint32_t job = run.board().jobs; job-- > 0;) {
     if (changes_at(run, JobId{job}, time)) return JobId{job};
   }
-  for (const MessageRow& message : run.state().messages) {
-    if (message.state == MessageState::dead_lettered && message.since == time) return message.job;
-  }
-  return kNoJob;
+  JobId job = kNoJob;
+  run.for_each_dead_letter([&](const MessageRow& message) {
+    if (job == kNoJob && message.since == time) job = message.job;
+  });
+  return job;
 }
 
 JobId job_with_latency(const Simulation& run, const Tally& tally, Duration latency) {
-  auto next = tally.latencies.begin();
-  for (std::uint32_t job = 0; job < tally.jobs && next != tally.latencies.end(); ++job) {
+  std::size_t next = 0;
+  for (std::uint32_t job = 0; job < tally.jobs && next < tally.latencies.size(); ++job) {
     const bool is_applied = tally.applied == tally.jobs || end_of(run, JobId{job}).is_applied;
-    if (is_applied && *next++ == latency) return JobId{job};
+    if (is_applied && tally.latencies[next++] == latency) return JobId{job};
   }
   return kNoJob;
-}
-
-struct NumberedEntry : Entry {
-  EntryId id = kNoEntry;
-};
-
-// What one pass keeps of the trace.
-struct LateJobLog {
-  std::vector<NumberedEntry> entries;  // of the job, up to the end of its span
-  Time due = kNever;
-  std::map<std::size_t, FaultHit> hits;  // see CriticalPath::faults
-};
-
-LateJobLog log_of(const RunRecipe& recipe, const LateJob& late) {
-  LateJobLog log;
-  RunPass pass(recipe, Keep::trace);
-  const Simulation& run = pass.simulation();
-  std::vector<std::uint32_t> hits(recipe.board->faults.size());
-  while (pass.step() && run.now() <= late.to) {
-    if (log.due == kNever && run.state().submissions[index(late.job)].state != SubmissionState::not_due)
-      log.due = run.now();
-    for (const Entry& entry : pass.entries()) {
-      if (entry.job == late.job) log.entries.push_back({entry, pass.id_of(entry)});
-      if (!is_fault_event(entry.what) || entry.at == late.to) continue;
-      for (std::size_t fault = 0; fault < hits.size(); ++fault) {
-        if (run.hits_of(fault) == hits[fault]) continue;
-        hits[fault] = run.hits_of(fault);
-        if (log.hits[fault].job != late.job) log.hits[fault] = {pass.id_of(entry), entry.job, entry.part};
-      }
-    }
-  }
-  return log;
 }
 
 // Reads the events of one message. It follows the broker until that sends the delivery of `end`, and then
@@ -187,7 +156,7 @@ class MessageWalk {
 // Walks back from the job's last event, one message at a time.
 class PathFinder {
  public:
-  PathFinder(const Board& board, const LateJob& late, LateJobLog log)
+  PathFinder(const Board& board, const LateJob& late, JobLog log)
       : board_(board), late_(late), log_(std::move(log)) {
     for (const NumberedEntry& entry : log_.entries) by_message_[entry.message].push_back(&entry);
   }
@@ -275,15 +244,15 @@ class PathFinder {
 
   const NumberedEntry* add_arrival() {
     const PartId producer{board_.users_of(late_.job).first_replica};
-    const Time due = std::clamp(log_.due, late_.from, std::max(late_.from, path_.legs.back().from));
+    const Time due = std::clamp(log_.arrival, late_.from, std::max(late_.from, path_.legs.back().from));
     path_.legs.push_back({due, In::producer, {Spent::republish, producer}});
-    path_.legs.push_back({late_.from, In::known_use, {Spent::arrival, producer}});
+    path_.legs.push_back(leg_before_arrival(board_, late_));
     return nullptr;
   }
 
   const Board& board_;
   const LateJob& late_;
-  LateJobLog log_;
+  JobLog log_;
   std::map<MessageId, std::vector<const NumberedEntry*>> by_message_;
   CriticalPath path_;  // its legs are in reverse order until the walk ends
 };
@@ -300,8 +269,8 @@ std::optional<std::int64_t> value_or_last_job(const MeasureKind& measure, const 
 
 std::optional<LateJob> find_late_job(const RunRecipe& recipe, const MeasureKind& measure) {
   LateJob late{.ends_at_broker = measure.told_by == ToldBy::drained};
-  RunPass pass(recipe, late.ends_at_broker ? Keep::trace : Keep::tally);
-  while (pass.step()) {
+  RunPass pass(recipe, late.ends_at_broker ? Keep::entries : Keep::tally);
+  while (late.ends_at_broker && pass.step()) {
     for (const Entry& entry : pass.entries()) {
       if (removes_message(entry.what)) late.job = entry.job;
     }
@@ -331,8 +300,13 @@ std::optional<LateJob> find_late_job(const RunRecipe& recipe, const MeasureKind&
   return late.job == kNoJob ? std::nullopt : std::optional(late);
 }
 
-CriticalPath critical_path_of(const RunRecipe& recipe, const LateJob& late) {
-  return PathFinder(*recipe.board, late, log_of(recipe, late)).find();
+PathLeg leg_before_arrival(const Board& board, const LateJob& late) {
+  return {
+      late.from, PathLeg::In::known_use, {Spent::arrival, PartId{board.users_of(late.job).first_replica}}};
+}
+
+CriticalPath critical_path_of(const Board& board, const LateJob& late, JobLog log) {
+  return PathFinder(board, late, std::move(log)).find();
 }
 
 }  // namespace ackboard

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "explain/time/job_log.hpp"
 #include "explain/time/replay.hpp"
 #include "explain/time/time_use.hpp"
 #include "sim/measure_kind.hpp"
@@ -45,20 +46,17 @@ struct PathLeg {
   std::uint32_t delivery = 0;
 };
 
-struct FaultHit {
-  EntryId entry = kNoEntry;
-  JobId job = kNoJob;
-  PartId part = kNoPart;
-};
-
 struct CriticalPath {
   std::vector<PathLeg> legs;    // in the order of time; empty if no event of the job ends its span
   std::vector<EntryId> events;  // that a diagram may show, without those of the faults
   EntryId end = kNoEntry;
-  // By fault of the board: its first hit on the late job, or else its last before that job ended.
-  std::map<std::size_t, FaultHit> faults;
+  std::map<std::size_t, FaultHit> faults;  // see JobLog::hits
 };
 
-CriticalPath critical_path_of(const RunRecipe& recipe, const LateJob& late);
+// The first leg of every path. It lasts until the job arrives.
+PathLeg leg_before_arrival(const Board& board, const LateJob& late);
+
+// `log` has followed the whole span of the late job.
+CriticalPath critical_path_of(const Board& board, const LateJob& late, JobLog log);
 
 }  // namespace ackboard

@@ -26,8 +26,11 @@ class RunPass {
 
   // Simulates one event. Returns false at the end of the run, or if the recipe stops it.
   bool step();
-  // Simulates the remaining events.
+  // Simulates the remaining events, and keeps none of their entries.
   const Tally& finish();
+
+  // Until this call, the pass drops finished rows of the state (Simulation::drop_finished_rows()).
+  void keep_rows() { drops_rows_ = false; }
 
   [[nodiscard]] const Simulation& simulation() const { return simulation_; }
   // The trace entries of the last event.
@@ -36,8 +39,11 @@ class RunPass {
   [[nodiscard]] EntryId id_of(const Entry& entry) const;
 
  private:
+  void pause();
+
   const RunRecipe& recipe_;
   Simulation simulation_;
+  bool drops_rows_ = true;
 };
 
 }  // namespace ackboard

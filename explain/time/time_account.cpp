@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "explain/time/bottleneck.hpp"
+#include "sim/parts/users_run.hpp"
 
 namespace ackboard {
 namespace {
@@ -18,26 +19,24 @@ std::optional<std::int64_t> bound_on_speed(const Goal& goal) {
   return measure.unit == Unit::duration && is_of_one_job ? goal.most : std::nullopt;
 }
 
-// Fills in the shares, the queues and their length, in one pass.
+// Fills in the path, the shares, the queues and their length. The shares need the path, which is only known
+// at the job's end, so the time from its arrival on is simulated twice.
 class TimeMeter {
  public:
   TimeMeter(const RunRecipe& recipe, TimeAccount& account)
-      : board_(*recipe.board), account_(account), late_(account.late), pass_(recipe, Keep::trace) {
+      : board_(*recipe.board), account_(account), late_(account.late), pass_(recipe, Keep::entries) {
     account_.queue_peaks.resize(kSlices);
   }
 
   void measure() {
-    for (Time next = kStart; next <= late_.last_activity && !state_.queue.empty();) {
-      next = state_.queue.next_time();
-      if (next > state_.now) {
-        spend(std::max(state_.now, late_.from), std::min(next, late_.to));
-        note_queue_until(next);
-      }
-      if (!pass_.step()) break;
-      if (state_.now > late_.to) continue;
-      probe_.follow();
-      for (const Entry& entry : pass_.entries())
-        account_.refused += std::int64_t{entry.what == What::refused};
+    JobLog log{late_.job, arrival_of(pass_.simulation(), late_.job), late_.to};
+    account_.path.legs = {leg_before_arrival(board_, late_)};
+    while (!state_.queue.empty() && state_.queue.next_time() < log.arrival && step()) log.follow(pass_);
+    for (RunPass ahead = pass_; ahead.step() && ahead.simulation().now() <= late_.to;) log.follow(ahead);
+    account_.path = critical_path_of(board_, late_, std::move(log));
+    if (account_.path.legs.empty()) return account_.shares.clear();
+    pass_.keep_rows();  // the legs refer to the job's messages
+    while (state_.now <= late_.last_activity && !state_.queue.empty() && step()) {
     }
     for (const PathLeg& leg : account_.path.legs) {
       if (leg.message == kNoMessage) continue;
@@ -50,9 +49,22 @@ class TimeMeter {
  private:
   static constexpr std::int64_t kSlices = 60;
 
+  bool step() {
+    if (const Time next = state_.queue.next_time(); next > state_.now) {
+      spend(std::max(state_.now, late_.from), std::min(next, late_.to));
+      note_queue_until(next);
+    }
+    if (!pass_.step()) return false;
+    if (state_.now > late_.to) return true;
+    probe_.follow();
+    for (const Entry& entry : pass_.entries()) account_.refused += std::int64_t{entry.what == What::refused};
+    return true;
+  }
+
+  // Notes the present length in each slice from now until `next`.
   void note_queue_until(Time next) {
-    const std::int64_t last = std::min<std::int64_t>((next - 1ns - kStart) / slice_, kSlices - 1);
-    for (std::int64_t at = (state_.now - kStart) / slice_; at <= last; ++at) {
+    while (state_.now - kStart - slice_ * slice_now_ >= slice_) ++slice_now_;
+    for (std::int64_t at = slice_now_; at < kSlices && slice_ * at < next - kStart; ++at) {
       std::uint64_t& peak = account_.queue_peaks[static_cast<std::size_t>(at)];
       peak = std::max(peak, state_.counters.held);
     }
@@ -109,7 +121,7 @@ class TimeMeter {
   BottleneckProbe probe_{pass_};
   Duration grain_ = choose_grain(), slice_ = (late_.last_activity - kStart) / kSlices + 1ns, pooled_{};
   std::size_t leg_ = 0;
-  std::int64_t probes_ = 0;
+  std::int64_t probes_ = 0, slice_now_ = 0;
 };
 
 // How long the job's span may be.
@@ -143,8 +155,7 @@ std::optional<TimeAccount> account_for_time(const RunRecipe& recipe, const Goal&
   if (!limits_speed(goal)) return std::nullopt;
   const std::optional<LateJob> late = find_late_job(recipe, *goal.measure);
   if (!late || goal.met_by(late->value) || overrun_of(goal, late->value) < 0) return std::nullopt;
-  TimeAccount account{*late, allowed_span(goal, *late), critical_path_of(recipe, *late)};
-  if (account.path.legs.empty()) return std::nullopt;
+  TimeAccount account{*late, allowed_span(goal, *late)};
   TimeMeter(recipe, account).measure();
   if (account.shares.empty() || recipe.is_stopped()) return std::nullopt;
   return account;

@@ -37,7 +37,7 @@ bool limits_speed(const Goal& goal);
 std::int64_t overrun_of(const Goal& goal, std::int64_t value);
 
 // Returns nothing unless the goal limits the speed, and the run is too slow for it. It simulates the run
-// three times, and keeps no trace.
+// twice, and the late job's time once more. It keeps no trace.
 std::optional<TimeAccount> account_for_time(const RunRecipe& recipe, const Goal& goal);
 
 }  // namespace ackboard

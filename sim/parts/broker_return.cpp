@@ -80,7 +80,7 @@ DeliveryId Broker::meant_by(DeliveryId delivery) {
 }
 
 void Broker::take_new_place(MessageRow& message) {
-  std::vector<MessageId>& places = simulation_.state().places;
+  RowLog<MessageId>& places = simulation_.state().places;
   const MessageId id = places[message.place];
   message.place = static_cast<std::uint32_t>(places.size());
   places.push_back(id);
@@ -103,7 +103,7 @@ void Broker::on_negative_acknowledgment(DeliveryId delivery, AcknowledgmentAux k
 [[gnu::noinline]] void Broker::give_back_followers(MessageId message) {
   const MessageRow& first = message_row(message);
   if (!params_.redelivers_group || first.state != MessageState::ready) return;
-  const std::vector<MessageId>& places = simulation_.state().places;
+  const RowLog<MessageId>& places = simulation_.state().places;
   for (std::size_t place = first.place + 1; place < places.size(); ++place) {
     const MessageId id = places[place];
     const MessageRow& row = message_row(id);
@@ -203,6 +203,7 @@ bool Broker::is_too_old(const MessageRow& message) const {
 
 // One that a consumer holds is judged when it comes back.
 void Broker::on_expiry(MessageId message) {
+  if (index(message) < simulation_.state().messages.first()) return;  // it was finished, and its row dropped
   MessageRow& row = message_row(message);
   if (!is_up() || row.state != MessageState::ready) return;
   ready_of(row).erase(row.place);

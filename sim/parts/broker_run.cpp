@@ -141,7 +141,7 @@ void Broker::on_restart(EntryId cause) {
   kind_.on_restart(*this, cause);
   State& state = simulation_.state();
   if (params_.time_to_live) {
-    for (std::size_t at = 0; at < state.messages.size(); ++at) {
+    for (std::size_t at = state.messages.first(); at < state.messages.size(); ++at) {
       const MessageRow& row = state.messages[at];
       if (row.broker == part_id_ && is_too_old(row)) on_expiry(MessageId{static_cast<std::uint32_t>(at)});
     }
@@ -245,7 +245,7 @@ void Broker::on_crash(EntryId cause) {
 // Those of the last moment were not on its disk yet, so these messages are there again.
 void Broker::forget_acknowledgments(EntryId cause) {
   State& state = simulation_.state();
-  for (std::size_t at = 0; at < state.messages.size(); ++at) {
+  for (std::size_t at = state.messages.first(); at < state.messages.size(); ++at) {
     const MessageId message{static_cast<std::uint32_t>(at)};
     MessageRow& row = state.messages[at];
     const bool is_saved = simulation_.now() >= later(row.since, params_.saves_acks_after);
@@ -273,7 +273,8 @@ void Broker::take_dead_letters_back(const Event& event) {
   if (!is_up()) return is_scheduled ? schedule_redrive() : void();
   // A message that is redriven for ever can publish in each round, so the rows after the last dead letter
   // grow.
-  for (std::size_t at = 0; at < state.messages.size() && counters().dead_lettered > 0; ++at) {
+  for (std::size_t at = state.messages.first(); at < state.messages.size() && counters().dead_lettered > 0;
+       ++at) {
     const MessageId message{static_cast<std::uint32_t>(at)};
     MessageRow& row = state.messages[at];
     if (row.broker != part_id_ || row.state != MessageState::dead_lettered) continue;
@@ -302,7 +303,7 @@ void Broker::take_dead_letters_back(const Event& event) {
 
 void Broker::forget_unconfirmed_messages(EntryId cause) {
   State& state = simulation_.state();
-  for (std::size_t at = 0; at < state.messages.size(); ++at) {
+  for (std::size_t at = state.messages.first(); at < state.messages.size(); ++at) {
     const MessageId message{static_cast<std::uint32_t>(at)};
     MessageRow& row = state.messages[at];
     const bool held = row.state == MessageState::ready || row.state == MessageState::unsettled;

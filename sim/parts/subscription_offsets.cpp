@@ -207,7 +207,7 @@ void Subscription::tell_group(MemberNews news, EntryId cause) {
 bool Subscription::is_read_again(std::uint32_t delivery) {
   const DeliveryRow& row = delivery_row(delivery);
   if (row.broker_side == BrokerSide::returned) return true;
-  const std::vector<MessageRow>& messages = simulation_.state().messages;
+  const RowLog<MessageRow>& messages = simulation_.state().messages;
   const MessageId awaited = position_of(delivery).awaited;
   return awaited != kNoMessage && messages[index(awaited)].place <= messages[index(row.message)].place;
 }

@@ -68,12 +68,11 @@ ACKBOARD_INLINE void Users::on_confirm(const Event& event) {
 
 // The first time it was asked for, or another.
 bool Users::is_accepted_otherwise(JobId job) {
-  const std::vector<SubmissionRow>& all = simulation_.state().submissions;
+  const std::span<const SubmissionRow> others = later_submissions();
   const auto is_accepted = [job](const SubmissionRow& row) {
     return row.job == job && row.state == SubmissionState::accepted;
   };
-  return is_accepted(all[index(job)]) ||
-         std::any_of(all.begin() + simulation_.board().jobs, all.end(), is_accepted);
+  return is_accepted(row_of(first_of(job))) || std::any_of(others.begin(), others.end(), is_accepted);
 }
 
 void Users::on_confirm_overdue() {

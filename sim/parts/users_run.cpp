@@ -5,6 +5,29 @@
 #include "sim/versions.hpp"
 
 namespace ackboard {
+namespace {
+
+// When the job of that ordinal falls due, given the time of the one before it.
+ACKBOARD_INLINE inline Time arrival_after(Time before, const Arrivals& arrivals, std::uint32_t ordinal,
+                                          const Stream& stream, std::uint64_t& draws) {
+  if (arrivals.shape == Arrivals::Shape::times) return kStart + arrivals.times[ordinal];
+  if (ordinal == 0 || arrivals.shape == Arrivals::Shape::at_once) return kStart;
+  if (arrivals.shape == Arrivals::Shape::every) return later(before, arrivals.gap);
+  return later(before, scaled(arrivals.gap, stream.exponential(ordinal, 1, 0, draws)));
+}
+
+}  // namespace
+
+Time arrival_of(const Simulation& simulation, JobId job) {
+  const Part& users = simulation.board().users_of(job);
+  const auto part = static_cast<PartId>(&users - simulation.board().parts.data());
+  const Arrivals& arrivals = simulation.params<UsersParams>(part).arrivals;
+  Time arrival = kStart;
+  std::uint64_t draws = 0;
+  for (std::uint32_t ordinal = 0; ordinal <= index(job) - index(users.first_job); ++ordinal)
+    arrival = arrival_after(arrival, arrivals, ordinal, simulation.stream(part), draws);
+  return arrival;
+}
 
 ACKBOARD_INLINE Users::Users(Simulation& simulation, PartId part)
     : simulation_(simulation),
@@ -47,14 +70,9 @@ ACKBOARD_INLINE void Users::on_job_due() {
   if (state_.arrived < part_.jobs) wait_for_next_arrival();
 }
 
-// When the job of that ordinal falls due, given that the one before it was `next_due`.
 ACKBOARD_INLINE Time Users::due(std::uint32_t ordinal) {
-  const Arrivals& arrivals = params_.arrivals;
-  if (arrivals.shape == Arrivals::Shape::times) return kStart + arrivals.times[ordinal];
-  if (ordinal == 0 || arrivals.shape == Arrivals::Shape::at_once) return kStart;
-  if (arrivals.shape == Arrivals::Shape::every) return later(state_.next_due, arrivals.gap);
-  const double drawn = simulation_.exponential(simulation_.stream(part_id_), ordinal, 1);
-  return later(state_.next_due, scaled(arrivals.gap, drawn));
+  return arrival_after(state_.next_due, params_.arrivals, ordinal, simulation_.stream(part_id_),
+                       simulation_.state().counters.draws);
 }
 
 ACKBOARD_INLINE void Users::wait_for_next_arrival() {
@@ -67,6 +85,8 @@ ACKBOARD_INLINE void Users::wait_for_next_arrival() {
 ACKBOARD_INLINE void Users::ask_for(std::uint32_t ordinal) {
   const JobId job = job_at(ordinal);
   const SubmissionId id = first_of(job);
+  if (SplitLog<SubmissionRow>& rows = simulation_.state().submissions; rows.ranges() > 1)
+    rows.range(rows.range_of(index(job))).emplace_back().job = job;
   if (simulation_.board().tracks_arrivals) note_arrival(simulation_, part_id_, job);
   if (connection_is_up()) {
     if (state_.first_waiting == ordinal) ++state_.first_waiting;
@@ -108,9 +128,9 @@ void Users::on_asked_again(const Event& event) {
   State& state = simulation_.state();
   const JobId job{event.subject};
   const SubmissionId id{static_cast<std::uint32_t>(state.submissions.size())};
+  const std::span<const SubmissionRow> rows = later_submissions();
   const auto others = static_cast<std::uint8_t>(
-      std::count_if(state.submissions.begin() + simulation_.board().jobs, state.submissions.end(),
-                    [job](const SubmissionRow& row) { return row.job == job; }));
+      std::count_if(rows.begin(), rows.end(), [job](const SubmissionRow& row) { return row.job == job; }));
   SubmissionRow& row = state.submissions.emplace_back();
   row.job = job;
   if ((event.aux & kNewId) != 0) row.identity = static_cast<std::uint8_t>(others + 1);

@@ -7,6 +7,9 @@
 
 namespace ackboard {
 
+// When the job's producer is asked for it. Its first publish is later if the connection is down then.
+Time arrival_of(const Simulation& simulation, JobId job);
+
 class Users {
  public:
   Users(Simulation& simulation, PartId part);
@@ -45,6 +48,10 @@ class Users {
   }
   static SubmissionId first_of(JobId job) { return SubmissionId{static_cast<std::uint32_t>(job)}; }
   SubmissionRow& row_of(SubmissionId id) { return simulation_.state().submissions[index(id)]; }
+  // The submissions that are not the first of their jobs.
+  [[nodiscard]] std::span<const SubmissionRow> later_submissions() const {
+    return simulation_.state().submissions.rows_from(simulation_.board().jobs);
+  }
   JobRow& job_of(SubmissionId id) { return simulation_.state().jobs[index(row_of(id).job)]; }
   [[nodiscard]] bool connection_is_up() const { return simulation_.state().links[index(link_id_)].client_up; }
   [[nodiscard]] std::uint64_t sequence_of_next() const { return state_.first_sequence + state_.arrived; }

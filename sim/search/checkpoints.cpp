@@ -5,8 +5,7 @@
 namespace ackboard {
 
 void run_until(Simulation& simulation, Time at) {
-  while (at > kStart && simulation.state().queue.has_until(at - 1ns) && simulation.step()) {
-  }
+  if (at > kStart) simulation.step_until(at - 1ns);
 }
 
 void Checkpoints::start(Simulation& simulation, RunOptions options, std::span<const Injection> faults,
@@ -25,6 +24,7 @@ void Checkpoints::start(Simulation& simulation, RunOptions options, std::span<co
       last.at = fork.at;
       simulation.inject(earlier);
       run_until(simulation, fork.at);
+      simulation.drop_many_requests();  // each run from here would copy them
       simulation.save(last.before);
     }
     if (last.before.state.counters.events > 0) {

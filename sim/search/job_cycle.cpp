@@ -103,8 +103,8 @@ bool is_any_unfinished(const State& state, std::uint32_t jobs) {
       any = any || is_early(job_of_delivery(state, state.calls[event.subject].delivery));
     if (event.signal == Signal::publish_arrives) any = any || is_early(state.submissions[event.subject].job);
   });
-  return any || std::any_of(state.submissions.begin(), state.submissions.end(),
-                            [&](const SubmissionRow& row) { return is_pending(row) && is_early(row.job); });
+  return any || state.submissions.any_of(
+                    [&](const SubmissionRow& row) { return is_pending(row) && is_early(row.job); });
 }
 
 // The number of jobs up to the last one that did more than enter the queue once. Nothing while a fault still
@@ -174,7 +174,7 @@ bool is_idle(const Simulation& simulation) {
                       [](const TransactionRow& row) { return row.is_open; }) &&
          std::none_of(state.links.begin(), state.links.end(),
                       [](const LinkRow& row) { return row.outstanding > 0; }) &&
-         std::none_of(state.submissions.begin(), state.submissions.end(), is_pending);
+         !state.submissions.any_of(is_pending);
 }
 
 JobCycle::JobCycle(const Board& board, const std::vector<Goal>& goals) : board_(board), goals_(goals) {
@@ -317,7 +317,7 @@ bool JobCycle::are_later_jobs_irrelevant(const Simulation& simulation,
   for (const DeliveryRow& row : state.deliveries) {
     if (row.client_side < ClientSide::done && row.broker_side != BrokerSide::unsettled) return false;
   }
-  bool may_meet = std::any_of(state.submissions.begin(), state.submissions.end(), is_pending);
+  bool may_meet = state.submissions.any_of(is_pending);
   state.queue.for_each([&](Time at, std::uint64_t, const Event& event) {
     const bool is_request = event.signal == Signal::request_arrives || event.signal == Signal::work_done;
     may_meet = may_meet || event.signal == Signal::publish_arrives ||

@@ -197,8 +197,9 @@ void Store::commit_custom_step(const Errand& errand, std::size_t step) {
 void Store::put_in_outbox(const Errand& errand) {
   const MessageRow& handled = state_.messages[index(state_.deliveries[errand.delivery].message)];
   note(What::put_in_outbox, errand);
-  state_.outbox.push_back({simulation_.submit_again(handled, *errand.entry), part_id_});
-  state_.submissions.back().last_published = state_.now;
+  const SubmissionId submission = simulation_.submit_again(handled, *errand.entry);
+  state_.outbox.push_back({submission, part_id_});
+  state_.submissions[index(submission)].last_published = state_.now;
   for (const LinkId link : simulation_.board().parts[index(part_id_)].links) {
     const Link& each = simulation_.board().links[index(link)];
     if (each.talk == Talk::relaying)
@@ -231,7 +232,8 @@ void keep_key(Simulation& simulation, PartId keeper, std::uint64_t key, std::uin
   (part.newest_key == kNone ? part.oldest_key : state.kept[part.newest_key].next) = id;
   part.newest_key = id;
   const DeliveryRow& row = state.deliveries[delivery];
-  state.kept.push_back({key, later(state.now, state.skipped), kNone, row.message, row.number, entry});
+  state.kept.push_back({key, later(state.now, state.skipped), kNone, simulation.job_of(delivery), row.message,
+                        row.number, entry});
 }
 
 std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration kept_for, bool is_unique) {
@@ -245,8 +247,7 @@ std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration ke
         !is_unique && std::any_of(state.kept.begin() + part.oldest_key + 1, state.kept.end(),
                                   [&oldest](const KeptRow& row) { return row.key == oldest.key; });
     if (!is_there_again) simulation.key_row(oldest.key) = kNoRow;
-    simulation.note(What::key_forgotten, keeper, state.messages[index(oldest.message)].job, oldest.message,
-                    oldest.number, oldest.entry);
+    simulation.note(What::key_forgotten, keeper, oldest.job, oldest.message, oldest.number, oldest.entry);
     part.oldest_key = oldest.next;
     if (part.oldest_key == kNone) part.newest_key = kNone;
   }

@@ -94,7 +94,7 @@ def trace(options):
 
 
 ROWS = [(instructions, "`run`, 50,000 payments", "4,500"),
-        (memory, "`run`, a million payments", "160 MB"),
+        (memory, "`run`, a million payments", "64 MB"),
         (mm1, "M/M/1 queue", ""),
         (search, "Search, one thread", ""),
         (threads, "Search, two threads", "1.8"),

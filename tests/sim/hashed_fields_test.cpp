@@ -163,7 +163,7 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   FIELDS(state.waiting[0], "", "call", key, attempt, call);
   FIELDS(state.keys[0], "", "", key, value);
   // `next` follows from the order of the rows, and `delivery` is only for the trace.
-  FIELDS(state.kept[0], "next message number entry", "at", key, at, next, message, number, entry);
+  FIELDS(state.kept[0], "next job message number entry", "at", key, at, next, job, message, number, entry);
   // `store` follows from the key. Each store kind hashes its own bytes.
   auto& [row_key, row_store, expires, hash_bytes, bytes] = sample.state.store_rows[0];
   sample.check("store", "expires", "key, store, expires", row_key, row_store, expires);

@@ -108,7 +108,7 @@ struct Estimate {
 };
 
 // The means of long batches are almost independent, so their spread tells how far off the mean of all may be.
-Estimate by_batches(const std::vector<Duration>& values, std::size_t batches) {
+Estimate by_batches(const Latencies& values, std::size_t batches) {
   const std::size_t size = values.size() / batches;
   double sum = 0, squares = 0;
   for (std::size_t batch = 0; batch < batches; ++batch) {

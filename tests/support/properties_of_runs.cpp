@@ -50,7 +50,7 @@ std::vector<std::uint64_t> words_of(const Tally& tally) {
   add_time(tally.drained_at.value_or(kNever));
   add_time(tally.first_published);
   add_time(tally.last_applied_at);
-  for (const Duration latency : tally.latencies) add(latency.count());
+  for (std::size_t at = 0; at < tally.latencies.size(); ++at) add(tally.latencies[at].count());
   return words;
 }
 
@@ -168,7 +168,9 @@ std::string copy_goes_on_as_the_run(const Sample& sample) {
 std::string dropping_rows_changes_nothing(const Sample& sample) {
   Simulation whole(sample.board), dropping(sample.board);
   const Ended expected = run_to_the_end(whole, sample.options());
-  dropping.reset(sample.options());
+  RunOptions options = sample.options();
+  options.drops_rows = true;
+  dropping.reset(options);
   while (dropping.step()) {
     const std::uint64_t events = dropping.state().counters.events;
     if (events < 1000 || events % 64 == 0) dropping.drop_finished_rows();

@@ -220,7 +220,7 @@ bool HonestyCheck::only_changes_accounting(const TriedDesign& design,
                                            const std::vector<KnownFailure>& failures) {
   const auto what_happens = [this](const Board& board, const Schedule& faults, std::uint64_t event_limit) {
     const RunRecipe recipe{&board, runs_.options().search.seed, faults, {}, event_limit};
-    RunPass pass(recipe, Keep::trace);
+    RunPass pass(recipe, Keep::entries);
     std::map<std::pair<JobId, What>, std::uint64_t> deeds;
     while (pass.step()) {
       for (const Entry& entry : pass.entries()) {
