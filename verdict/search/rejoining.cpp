@@ -70,16 +70,21 @@ Rejoining::Rejoining(const Board& board, const std::vector<Goal>& goals, const S
     marks_.push_back({state.now, digest_of_work(state),
                       digest_of_jobs(state, marks_.empty() ? kStart : marks_.back().at)});
   }
+  most_events_ =
+      std::min(2 * state.counters.events + usual_run_length(board), judge.run_options().event_limit);
 }
 
 bool Rejoining::run(Simulation& simulation, Time calm) const {
   State& state = simulation.state();
+  if (marks_.size() < 2 || marks_[marks_.size() - 2].at <= calm) return false;
+  simulation.set_event_limit(most_events_);
   for (std::size_t at = 1; at < marks_.size(); ++at) {
     const Time since = marks_[at - 1].at;
-    if (since <= calm) continue;
-    run_until(simulation, marks_[at].at + 1ns);
+    simulation.step_until(marks_[at].at);
+    simulation.drop_many_requests();  // the next ones then reuse memory that is in the cache
     if (state.queue.has_until(marks_[at].at)) return false;  // the run has reached its limit on events
-    if (digest_of_work(state) == marks_[at].work && digest_of_jobs(state, since) == marks_[at].jobs)
+    if (since > calm && digest_of_work(state) == marks_[at].work &&
+        digest_of_jobs(state, since) == marks_[at].jobs)
       return true;
   }
   return false;

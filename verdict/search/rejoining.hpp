@@ -26,7 +26,8 @@ class Rejoining {
     Time at;
     std::uint64_t work, jobs;
   };
-  std::vector<Mark> marks_;  // digests of the run without faults
+  std::uint64_t most_events_ = 0;  // a longer run may be in a loop, which RunJudge recognizes
+  std::vector<Mark> marks_;        // digests of the run without faults
 };
 
 }  // namespace ackboard
