@@ -11,6 +11,7 @@
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/text/run_text.hpp"
+#include "verdict/repair/advice_ledger.hpp"
 #include "verdict/run/scenario_run.hpp"
 
 namespace ackboard {
@@ -57,10 +58,11 @@ void print_run(Gate& gate, const RunArguments& arguments, const ScenarioFile& fi
 
 // A failure that the baseline accepts gets no advice, and a cause only in a report.
 void explain_failures(FileRun& run, const std::vector<std::string>& accepted, const RunArguments& arguments,
-                      const Console& console) {
+                      AdviceLedger& advice, const Console& console) {
   const bool gives_advice = arguments.is_text() || !arguments.reports.empty();
   const bool has_report = !arguments.is_text() || !arguments.reports.empty();
-  const Context context = command_context();
+  Context context = command_context();
+  context.advice = &advice;
   std::optional<ProgressLine> line;
   for (std::size_t at = 0; at < run.result.variants.size() && !interrupted(); ++at) {
     VariantResult& result = run.result.variants[at];
@@ -76,7 +78,7 @@ void explain_failures(FileRun& run, const std::vector<std::string>& accepted, co
   }
 }
 
-void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gate) {
+void run_file(const ScenarioFile& file, const RunArguments& arguments, AdviceLedger& advice, Gate& gate) {
   const RunnerOptions options{
       .check_determinism = arguments.check_determinism,
       .seeds = arguments.seeds,
@@ -85,7 +87,8 @@ void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gat
   const auto run =
       std::make_shared<FileRun>(FileRun{file, run_with_progress(*file.scenario, options, console)});
   const ScenarioResult& result = run->result;
-  explain_failures(*run, gate.accepted_variants(findings_of(run, arguments.read)), arguments, console);
+  explain_failures(*run, gate.accepted_variants(findings_of(run, arguments.read)), arguments, advice,
+                   console);
   FileFindings findings =
       findings_of(run, arguments.read, arguments.search_follows ? kLimitOfRunBeforeSearch : kLimitOfRun);
   if (interrupted()) findings.status = ExitStatus::interrupted;
@@ -107,9 +110,10 @@ ExitStatus run_files(const RunArguments& arguments, Console& console) {
   Gate gate(kRunCommand, arguments, console);
   if (const ExitStatus refusal = gate.refusal(); refusal != ExitStatus::all_met) return refusal;
   std::vector<std::string> simplified;  // files in which a provider hosts the handler
+  AdviceLedger advice;
   gate.check_each([&](const ScenarioFile& file) {
     if (!file.scenario) return gate.add_error(file, ExitStatus::bad_input);
-    run_file(file, arguments, gate);
+    run_file(file, arguments, advice, gate);
     if (!hosted_provider_line(*file.scenario).empty()) simplified.push_back(file.name);
   });
   if (arguments.is_text() && gate.is_in_lines() && !simplified.empty())

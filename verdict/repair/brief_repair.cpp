@@ -46,10 +46,11 @@ std::optional<BriefRepair> best_lead(RepairSearch& search) {
   return std::nullopt;
 }
 
-std::optional<BriefRepair> search_within(const Variant& variant, ScreenOptions options, std::uint64_t events,
-                                         const RepairLimits& limits, const JudgedSearch* failed) {
+std::optional<BriefRepair> search_within(const Variant& variant, ScreenOptions options,
+                                         const BriefLimits& brief, const RepairLimits& limits,
+                                         const JudgedSearch* failed) {
   std::atomic<std::uint64_t> spent{0};
-  std::uint64_t allowed = events;
+  std::uint64_t allowed = brief.events;
   // With one thread, the budget always ends at the same event.
   options.search.threads = 1;
   options.search.spent_events = &spent;
@@ -58,9 +59,12 @@ std::optional<BriefRepair> search_within(const Variant& variant, ScreenOptions o
   options.search.stage = nullptr;
   RepairSearch search(variant, std::move(options), limits);
   std::vector<Repair> repairs = search.run(failed);
-  if (!repairs.empty()) return BriefRepair{BriefRepair::Standing::confirmed, std::move(repairs.front())};
-  allowed = spent + events;
-  return best_lead(search);
+  allowed = spent + brief.events;
+  std::optional<BriefRepair> found =
+      repairs.empty() ? best_lead(search)
+                      : BriefRepair{BriefRepair::Standing::confirmed, std::move(repairs.front())};
+  if (brief.spent_events != nullptr) *brief.spent_events += spent;
+  return found;
 }
 
 }  // namespace
@@ -73,14 +77,18 @@ bool can_be_set(const Remedy& change) {
 
 std::optional<BriefRepair> brief_repair(const Variant& variant, ScreenOptions options, BriefLimits limits,
                                         const JudgedSearch* failed, const std::vector<Remedy>& start) {
-  RepairLimits within{
-      .repairs = 1, .is_brief = true, .designs = kBriefDesigns, .allows = limits.allows, .start = start};
-  std::optional<BriefRepair> found = search_within(variant, options, limits.events, within, failed);
+  RepairLimits within{.repairs = 1,
+                      .is_brief = true,
+                      .designs = kBriefDesigns,
+                      .allows = limits.allows,
+                      .start = start,
+                      .ends_at_leads = !limits.confirms};
+  std::optional<BriefRepair> found = search_within(variant, options, limits, within, failed);
   if (!found || found->repair.added_cost == 0) return found;
   within.is_free = true;
   // The budget may have cut a search of the first round short.
   options.searches = ScreenOptions{}.searches;
-  std::optional<BriefRepair> free = search_within(variant, std::move(options), limits.events, within, failed);
+  std::optional<BriefRepair> free = search_within(variant, std::move(options), limits, within, failed);
   return free && free->standing <= found->standing ? free : found;
 }
 

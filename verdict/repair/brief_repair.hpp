@@ -19,6 +19,8 @@ struct BriefRepair {
 struct BriefLimits {
   std::uint64_t events = 0;
   bool (*allows)(const Remedy&) = nullptr;  // see RepairLimits
+  bool confirms = true;                     // false leaves every result unchecked
+  std::uint64_t* spent_events = nullptr;    // if set, the search adds its events
 };
 
 // The commands advise only what --set can change.

@@ -257,7 +257,9 @@ std::vector<Repair> RepairSearch::run(const JudgedSearch* failed) {
     explore();
     if (!limits_.confirms) return std::move(promising_);
     std::erase_if(promising_, [this](const Repair& each) { return extends_one_of(confirmed_, each); });
-    if (promising_.empty() || screen_.is_stopped() || screen_.work() > confirm_until_) break;
+    if (promising_.empty() || limits_.ends_at_leads || screen_.is_stopped() ||
+        screen_.work() > confirm_until_)
+      break;
     confirm_smallest();
   }
   for (Repair& repair : confirmed_) repair.wait = limits_.is_brief ? "" : wait_of(repair.design);

@@ -30,6 +30,7 @@ struct RepairLimits {
   bool is_free = false;                     // it tries only designs that cost no more than the original
   bool (*allows)(const Remedy&) = nullptr;  // null allows every change that is not foreign
   std::vector<Remedy> start{};  // the search builds on these changes, and drops those that it does not need
+  bool ends_at_leads = false;   // it stops before its first confirmation
 };
 
 struct Repair {

@@ -2,9 +2,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "io/counterexample/counterexample.hpp"
 #include "sim/report.hpp"
 #include "verdict/repair/advice.hpp"
+#include "verdict/repair/advice_ledger.hpp"
 #include "verdict/repair/brief_repair.hpp"
+#include "verdict/repair/proposals.hpp"
 #include "verdict/run_verdict.hpp"
 #include "verdict/search/scenario_search.hpp"
 #include "verdict/search/search_words.hpp"
@@ -12,10 +15,26 @@
 namespace ackboard {
 namespace {
 
+// After this many events, a command confirms no more advice, and looks for each with a smaller budget.
+constexpr std::uint64_t kEventsOfCommand = 2 * kLimitsOfAdvice.events;
+constexpr std::uint64_t kEventsOfUnconfirmedAdvice = kLimitsOfAdvice.events / 4;
+
+bool is_same_change(const Remedy& one, const Remedy& other) {
+  const auto is_same = [](const ParamSetting& left, const ParamSetting& right) {
+    return left.name == right.name && left.value == right.value;
+  };
+  return one.has_topic_of(other) && one.reason == other.reason &&
+         std::equal(one.settings.begin(), one.settings.end(), other.settings.begin(), other.settings.end(),
+                    is_same);
+}
+
 class RunAdviser {
  public:
-  RunAdviser(const Variant& variant, std::uint64_t seed, const Context& context)
-      : variant_(variant), context_(context), options_(search_options_of(seed, {}, context)) {
+  RunAdviser(const Variant& variant, std::uint64_t seed, const Context& context, AdviceLedger& ledger)
+      : variant_(variant),
+        context_(context),
+        ledger_(ledger),
+        options_(search_options_of(seed, {}, context)) {
     options_.stop = context.interrupt;
   }
 
@@ -51,6 +70,53 @@ class RunAdviser {
     return run.met && !run.interrupted && run.outcome.fault.empty();
   }
 
+  [[nodiscard]] std::optional<BriefRepair> search_from(const std::vector<Remedy>& start,
+                                                       bool confirms) const {
+    const BriefLimits limits{confirms ? kLimitsOfAdvice.events : kEventsOfUnconfirmedAdvice,
+                             kLimitsOfAdvice.allows, confirms, confirms ? &ledger_.spent_events : nullptr};
+    return brief_repair(variant_, {options_, false}, limits, nullptr, start);
+  }
+
+  [[nodiscard]] bool was_given(const std::vector<Remedy>& changes) const {
+    return std::any_of(ledger_.given.begin(), ledger_.given.end(),
+                       [&changes](const AdviceLedger::Given& each) {
+                         return std::equal(changes.begin(), changes.end(), each.changes.begin(),
+                                           each.changes.end(), is_same_change);
+                       });
+  }
+
+  // A change refers to the steps of its own board, so this looks each one up among the changes of this board.
+  // The result is empty if one is missing.
+  [[nodiscard]] std::vector<Remedy> own_form_of(const std::vector<Remedy>& changes) const {
+    std::vector<Remedy> own;
+    for (const Remedy& change : changes) {
+      Variant changed = variant_;
+      changed.document = changed_document(variant_, own);
+      const std::optional<Variant> design = own.empty() ? std::move(changed) : reread(std::move(changed));
+      std::vector<Remedy> candidates = design ? candidate_changes(design->board) : std::vector<Remedy>{};
+      const auto same = std::find_if(candidates.begin(), candidates.end(),
+                                     [&change](const Remedy& each) { return is_same_change(each, change); });
+      if (same == candidates.end()) return {};
+      own.push_back(std::move(*same));
+    }
+    return own;
+  }
+
+  // The latest advice for the same violations that fits this board, if it is free and passes the screen here.
+  [[nodiscard]] std::optional<BriefRepair> reuse_advice(const MeasureList& violated) const {
+    for (auto given = ledger_.given.rbegin(); given != ledger_.given.rend(); ++given) {
+      const std::vector<Remedy> own =
+          given->violated == violated ? own_form_of(given->changes) : std::vector<Remedy>{};
+      if (own.empty()) continue;
+      std::optional<BriefRepair> found = search_from(own, false);
+      const bool fits = found && found->repair.added_cost == 0 && found->repair.screening.passes &&
+                        std::equal(own.begin(), own.end(), found->repair.changes.begin(),
+                                   found->repair.changes.end(), is_same_change);
+      return fits ? std::move(found) : std::nullopt;
+    }
+    return std::nullopt;
+  }
+
   // A change that only dodges the run's own faults is no cure for a duplicate or a loss, so those take a
   // search. A run that is only too slow needs none, and its cheapest change comes first.
   [[nodiscard]] std::optional<BriefRepair> find() const {
@@ -58,9 +124,16 @@ class RunAdviser {
     const bool is_only_slow = std::all_of(goals.begin(), goals.end(), [](const GoalResult& each) {
       return each.met || (is_on_time(*each.goal.measure) && each.value);
     });
+    MeasureList violated;
+    for (const GoalResult& each : goals) {
+      if (!each.met) violated.push_back(each.goal.measure);
+    }
+    if (std::optional<BriefRepair> known = is_only_slow ? std::nullopt : reuse_advice(violated)) return known;
     std::optional<Repair> quick = is_only_slow ? repair_of_run(variant_, options_) : std::nullopt;
-    std::optional<BriefRepair> found = brief_repair(variant_, {options_, false}, kLimitsOfAdvice, nullptr,
-                                                    quick ? quick->changes : std::vector<Remedy>{});
+    const std::vector<Remedy> start = quick ? quick->changes : std::vector<Remedy>{};
+    const bool confirms = ledger_.spent_events < kEventsOfCommand && !was_given(start);
+    std::optional<BriefRepair> found = confirms || !quick ? search_from(start, confirms) : std::nullopt;
+    if (found || quick) ledger_.given.push_back({violated, quick ? start : found->repair.changes});
     const bool is_confirmed = found && found->standing == BriefRepair::Standing::confirmed;
     if (!quick || (is_confirmed && needed_part_of(found->repair).added_cost <= quick->added_cost))
       return found;
@@ -90,13 +163,15 @@ class RunAdviser {
 
   const Variant& variant_;
   const Context& context_;
+  AdviceLedger& ledger_;
   SearchOptions options_;
 };
 
 }  // namespace
 
 std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context) {
-  return RunAdviser(variant, seed, context).advise();
+  AdviceLedger alone;
+  return RunAdviser(variant, seed, context, context.advice != nullptr ? *context.advice : alone).advise();
 }
 
 }  // namespace ackboard

@@ -9,6 +9,7 @@
 #include "explain/story/parts.hpp"
 #include "sim/report.hpp"
 #include "sim/simulation.hpp"
+#include "verdict/repair/advice_ledger.hpp"
 
 namespace ackboard {
 namespace {
@@ -129,8 +130,11 @@ std::vector<Problem> problems_of_explaining(const Scenario& scenario, const Expl
 ExitStatus explain_scenario(const Scenario& scenario, const ExplainSettings& settings, const Context& context,
                             const std::function<void(const Explanation&)>& tell) {
   ExitStatus status = ExitStatus::all_met;
+  AdviceLedger ledger;
+  Context shared = context;
+  if (shared.advice == nullptr) shared.advice = &ledger;
   for (const Variant& variant : scenario.variants) {
-    explain_variant(variant, scenario.seed, settings, context, [&](const Explanation& explanation) {
+    explain_variant(variant, scenario.seed, settings, shared, [&](const Explanation& explanation) {
       if (!explanation.tally.fault.empty()) status = worse(status, ExitStatus::internal_fault);
       tell(explanation);
     });

@@ -1,0 +1,127 @@
+// Long traffic and wide boards take less memory and work than their size suggests, with the same results.
+#include <algorithm>
+#include <string>
+
+#include "explain/time/time_account.hpp"
+#include "sim/latencies.hpp"
+#include "sim/report.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/changed_boards.hpp"
+#include "tests/support/long_boards.hpp"
+#include "tests/support/told.hpp"
+#include "verdict/repair/advice.hpp"
+#include "verdict/repair/advice_ledger.hpp"
+#include "verdict/search/chosen_jobs.hpp"
+#include "verdict/search/rejoining.hpp"
+#include "verdict/search/scenario_search.hpp"
+
+namespace ackboard::testing::long_traffic_test {
+namespace {
+
+// Runs to the end, and returns the most messages and submissions that the state has kept at once.
+std::size_t most_kept_rows(Simulation& simulation) {
+  simulation.reset({.keep = Keep::fingerprint, .drops_rows = true});
+  const State& state = simulation.state();
+  std::size_t most = 0;
+  while (simulation.step(1000)) {
+    simulation.drop_finished_rows();
+    std::size_t rows = state.messages.kept();
+    for (std::size_t at = 0; at < state.submissions.ranges(); ++at)
+      rows += state.submissions.range(at).kept();
+    most = std::max(most, rows);
+  }
+  return most;
+}
+
+}  // namespace
+
+TEST_CASE("neither a second producer nor a dead letter keeps finished messages in memory") {
+  const Variant variant = variants_of(kTwoProducers).front();
+  Simulation whole(variant.board), dropping(variant.board);
+  const Tally& expected = whole.run({.keep = Keep::fingerprint});
+  CHECK(most_kept_rows(dropping) < 100);
+  const Tally& tally = dropping.finish();
+  CHECK(tally.fault.empty());
+  CHECK(tally.applied == 19'800);
+  CHECK(tally.accepted_dead_lettered == 200);
+  CHECK(tally.completed_at == expected.completed_at);
+  CHECK(dropping.fingerprint() == whole.fingerprint());
+}
+
+TEST_CASE("neither an outbox nor a provider's keys keep finished messages in memory") {
+  const Variant variant = variants_of(shop_scenario(3000, 0)).front();
+  Simulation simulation(variant.board);
+  // A lost response takes 10.5 s, in which about 50 jobs with four rows each arrive.
+  CHECK(most_kept_rows(simulation) < 1000);
+  CHECK(simulation.finish().applied == 3000);
+  CHECK(simulation.finish().drained_at.has_value());
+}
+
+TEST_CASE("a list of latencies returns short and long ones alike") {
+  const Duration values[] = {1ns, 4s, 5s, 0s, 24h, 150ms};
+  Latencies latencies;
+  for (const Duration each : values) latencies.push_back(each);
+  REQUIRE(latencies.size() == 6);
+  for (std::size_t at = 0; at < latencies.size(); ++at) CHECK(latencies[at] == values[at]);
+}
+
+TEST_CASE("the time of a job that arrives after many dropped rows is accounted for in full") {
+  const Variant variant =
+      with_settings(
+          variants_of(kTwoProducers).front(),
+          {{"faults", "[]"}, {"board.app.arrivals", "every 5 ms"}, {"goals.completion_time", "< 1 s"}})
+          .value();
+  const Goal& goal = *std::find_if(variant.goals.begin(), variant.goals.end(), limits_speed);
+  const TimeAccount account = account_for_time({&variant.board}, goal).value();
+  CHECK(account.late.job == JobId{9999});
+  CHECK(account.shares.front().use.on == Spent::arrival);
+  CHECK(account.shares.front().time == 99'990ms);
+  Duration sum{};
+  for (const TimeShare& share : account.shares) sum += share.time;
+  CHECK(sum == 99'990ms + 1ms + 10ms);  // two half round trips, and the effect
+  CHECK(account.queue_peaks.front() > account.queue_peaks.back());
+}
+
+TEST_CASE("a run of a wide board rejoins after a fault that lasts a minute") {
+  const Variant variant = variant_to_search(variants_of(shop_scenario(600, 12)).front(), false);
+  const SearchOptions options = options_for(variant, search_options_of(1, {}, {}));
+  const Rejoining rejoining(variant.board, variant.goals, options);
+  const std::vector<Probe> probes = probes_during(variant.board, options, JobId{0});
+  const auto pause = std::find_if(probes.begin(), probes.end(), [](const Probe& each) {
+    return each.fault.point.question == Question::pausing;
+  });
+  REQUIRE(pause != probes.end());
+  REQUIRE(pause->fault.amount > 1min);
+  RunJudge judge(variant.board, variant.goals, options);
+  bool has_rejoined = false;
+  const auto rejoins = [&](Simulation& run) {
+    return has_rejoined = rejoining.run(run, later(pause->at, pause->fault.amount));
+  };
+  CHECK(judge.judge({&pause->fault, 1}, {.ends_well = rejoins}) == MissedGoals{0});
+  CHECK(has_rejoined);
+  CHECK(judge.work() > usual_run_length(variant.board));
+}
+
+TEST_CASE("a command confirms the advice for equal failures once", "[slow]") {
+  AdviceLedger ledger;
+  const Context context{.advice = &ledger};
+  const FixAdvice first = fix_for_run(variants_of(shop_scenario(20, 0, "none")).front(), 1, context).value();
+  const std::uint64_t spent = ledger.spent_events;
+  CHECK(spent > 0);
+  const FixAdvice second = fix_for_run(variants_of(shop_scenario(21, 0, "none")).front(), 1, context).value();
+  CHECK(ledger.spent_events == spent);
+  CHECK(second.advice == first.advice);
+  CHECK(second.evidence.find("The search passes") == std::string::npos);
+}
+
+TEST_CASE("a command whose budget for advice is spent still gives advice that passes the run") {
+  AdviceLedger ledger{.given = {}, .spent_events = UINT64_MAX / 2};
+  const FixAdvice fix =
+      fix_for_run(variants_of(shop_scenario(20, 0, "none")).front(), 1, {.advice = &ledger}).value();
+  CHECK(ledger.spent_events == UINT64_MAX / 2);
+  REQUIRE(fix.settings.size() == 1);
+  CHECK(fix.settings.front().value.find("business_id") != std::string::npos);
+  CHECK(fix.evidence.find("The search passes") == std::string::npos);
+}
+
+}  // namespace ackboard::testing::long_traffic_test

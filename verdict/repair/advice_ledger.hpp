@@ -1,0 +1,20 @@
+// What the failing runs of one command share, so that a folder of failures costs little more than one.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "verdict/repair/design_runs.hpp"
+
+namespace ackboard {
+
+struct AdviceLedger {
+  struct Given {
+    MeasureList violated;  // by the run that got this advice
+    std::vector<Remedy> changes;
+  };
+  std::vector<Given> given;
+  std::uint64_t spent_events = 0;
+};
+
+}  // namespace ackboard
