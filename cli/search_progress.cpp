@@ -79,6 +79,11 @@ void search_with_progress(const ScenarioSearch& search, const Context& context, 
     const std::string text = announced_text(*each.stated, options, size);
     if (!context.should_stop()) console.error << paragraph("", text, console.error_style.columns);
   }
+  show_search_progress(search, context, console, run);
+}
+
+void show_search_progress(const ScenarioSearch& search, const Context& context, const Console& console,
+                          const std::function<void(const Context&)>& run) {
   SearchProgress progress(search.settings, search.variants.size());
   const WatchedWork work(console, context,
                          [&progress](const WorkDone& now, std::chrono::milliseconds passed) {

@@ -32,7 +32,10 @@ class SearchProgress {
   Seconds now_{}, stage_start_{}, variant_start_{};
 };
 
-// Says on standard error how much there is to try, and then calls `run` with a context that shows progress.
+// Calls `run` with a context that shows progress.
+void show_search_progress(const ScenarioSearch& search, const Context& context, const Console& console,
+                          const std::function<void(const Context&)>& run);
+// Says on standard error how much there is to try, and then calls show_search_progress().
 void search_with_progress(const ScenarioSearch& search, const Context& context, const Console& console,
                           const std::function<void(const Context&)>& run);
 

@@ -9,6 +9,7 @@
 #include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
+#include "cli/search_progress.hpp"
 #include "cli/site.hpp"
 #include "io/files/whole_file.hpp"
 #include "levels/level/level.hpp"
@@ -57,6 +58,17 @@ bool read_and_run(const std::string& path, const ReadOptions& options, RunFile& 
   const InterruptWatch watch;
   run.result = run_with_progress(*run.file.scenario, {}, console);
   return run.result.is_complete();
+}
+
+std::string search_for_page(const PageArguments& arguments, const RunFile& page, const Console& console) {
+  const InterruptWatch watch;
+  const Context context = command_context(all_processors());
+  return search_section_html(
+      *page.file.scenario, page.result, arguments.file, arguments.read, [&](ScenarioSearch& search) {
+        search.options.threads = context.threads;
+        show_search_progress(search, context, console,
+                             [&search](const Context& shown) { run_search(search, shown); });
+      });
 }
 
 ExitStatus report_unwritten(const PageError& error, Console& console) {
@@ -171,8 +183,8 @@ ExitStatus make_page(PageArguments arguments, Console& console) {
       console.error << "note: " << printable(variant.title()) << " is inconclusive. " << printable(doubt)
                     << "\n";
   }
-  arguments.page.search =
-      search_section_html(*page.file.scenario, page.result, arguments.file, arguments.read);
+  arguments.page.search = search_for_page(arguments, page, console);
+  if (interrupted()) return ExitStatus::interrupted;
   return arguments.out.empty() ? write_single(arguments, page, demo, console)
                                : write_folder(arguments, page, demo, console);
 }

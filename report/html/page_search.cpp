@@ -24,6 +24,15 @@ namespace {
 
 constexpr std::size_t kMostVariantsSearched = 8;
 constexpr std::uint32_t kMostJobsSearched = 20'000;  // a search of more takes minutes
+// The single faults of one job, times the events of a run. A search of this size takes about half a minute.
+constexpr std::uint64_t kMostWorkOfOneJob = 100'000'000;
+
+bool is_too_large_for_page(const ScenarioSearch& search) {
+  const Variant& variant = *search.variants.front().stated;
+  if (variant.board.jobs > kMostJobsSearched) return true;
+  const SearchSize size = size_of_search(variant, search.options);
+  return !size.is_endless && size.single_faults / variant.board.jobs > kMostWorkOfOneJob / (size.events + 1);
+}
 
 std::string search_paragraph(const std::string& text) { return "<p>" + html_text(text) + "</p>"; }
 
@@ -111,7 +120,8 @@ std::string unsearched_html(const std::string& why, const std::string& command) 
   return "<p>" + why + " To search it, run <code>" + html_text(command) + "</code>.</p>";
 }
 
-std::string variant_search_html(const Variant& stated, std::uint64_t seed, const std::string& command) {
+std::string variant_search_html(const Variant& stated, std::uint64_t seed, const std::string& command,
+                                const SearchRunner& run) {
   if (has_open_values(stated)) return search_paragraph("No search ran, because values are still open.");
   Scenario alone;
   alone.seed = seed;
@@ -121,9 +131,9 @@ std::string variant_search_html(const Variant& stated, std::uint64_t seed, const
   if (!search.problems.empty())
     return search_paragraph("No search ran, because the scenario gives it no goal to check.");
 
-  if (stated.board.jobs > kMostJobsSearched)
+  if (is_too_large_for_page(search))
     return unsearched_html("No search ran, because this board is too large to search for a page.", command);
-  run_search(search, {});
+  run(search);
   return search_result_html(search, command);
 }
 
@@ -146,7 +156,7 @@ std::string search_result_html(const ScenarioSearch& search, const std::string& 
 }
 
 std::string search_section_html(const Scenario& scenario, const ScenarioResult& result,
-                                const std::string& file, const ReadOptions& read) {
+                                const std::string& file, const ReadOptions& read, const SearchRunner& run) {
   // A page is published, so it does not name the author's folders.
   const std::string name = file == "-" ? "FILE" : std::filesystem::path(file).filename().string();
   std::string html;
@@ -160,7 +170,7 @@ std::string search_section_html(const Scenario& scenario, const ScenarioResult& 
     if (result.variants.size() > 1)
       html += "<h3>" + html_text(printable(result.variants[at].title())) + "</h3>";
     html += ++searched <= kMostVariantsSearched
-                ? variant_search_html(variant, scenario.seed, command)
+                ? variant_search_html(variant, scenario.seed, command, run)
                 : unsearched_html("No search ran, because the page has too many variants.", command);
     html += "</div>\n";
   }

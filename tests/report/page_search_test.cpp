@@ -4,6 +4,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/inbox_scenario.hpp"
+#include "tests/support/long_boards.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/texts.hpp"
 
@@ -70,6 +71,12 @@ TEST_CASE("a page searches long traffic at chosen jobs", "[page][large]") {
   CHECK(contains(section, "pass</span>: none of the "));
   CHECK(contains(section, " of 2,000 jobs"));
   CHECK_FALSE(contains(section, "every-delivery"));  // its run fails already
+}
+
+TEST_CASE("a page gives the command for a wide board instead of searching it", "[page][large]") {
+  const std::string section = search_section(page_of("-", shop_scenario(1000, 24)));
+  CHECK(contains(section, "this board is too large to search for a page"));
+  CHECK(contains(section, "ackboard search FILE"));
 }
 
 TEST_CASE("a label in the search section stays text", "[page][large]") {
