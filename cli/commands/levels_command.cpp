@@ -1,8 +1,11 @@
 // ackboard levels: the levels that are built in, to list, to show, to prove and to judge answers with.
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <ostream>
+#include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -12,6 +15,7 @@
 #include "cli/level_input.hpp"
 #include "cli/progress.hpp"
 #include "cli/search_progress.hpp"
+#include "io/document/document.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/json/json.hpp"
 #include "io/text/layout.hpp"
@@ -141,6 +145,13 @@ std::vector<NamedAnswer> boards_to_grade(const LevelsCheckArguments& arguments, 
   return answers;
 }
 
+// Equal boards of one level get equal grades. A retired level can have the name of its replacement.
+using BoardIdentity = std::tuple<std::string, bool, std::string>;
+BoardIdentity identity_of(const AnswerInput& input) {
+  return {board_code(input.level, input.answer.changes), input.level.is_retired,
+          document_text(input.answer.variant->document)};
+}
+
 // A board that cannot be read gets a row too, so that one typo does not hold up a class.
 ExitStatus check_boards(const LevelsCheckArguments& arguments, Console& console) {
   const std::vector<NamedAnswer> answers = boards_to_grade(arguments, console);
@@ -149,15 +160,20 @@ ExitStatus check_boards(const LevelsCheckArguments& arguments, Console& console)
   const Context context = command_context(arguments.threads);
   ExitStatus status = ExitStatus::all_met;
   std::vector<GradeRow> rows;
+  std::map<BoardIdentity, std::size_t> graded;  // its first row
   for (const auto& [name, read] : answers) {
-    if (read.input) {
+    if (!read.input) {
+      rows.push_back({name, ExitStatus::bad_input, read.error.problems.front().message});
+    } else if (const auto [first, is_new] = graded.try_emplace(identity_of(*read.input), rows.size());
+               is_new) {
       AnswerResult result = start_grading(read.input->level, read.input->answer, context);
       search_with_progress(result.search, context, console,
                            [&result](const Context& shown) { finish_grading(result, shown); });
       if (result.is_interrupted) break;
       rows.push_back(grade_row(name, result));
     } else {
-      rows.push_back({name, ExitStatus::bad_input, read.error.problems.front().message});
+      rows.push_back(rows[first->second]);
+      rows.back().name = name;
     }
     status = worse(status, rows.back().status);
   }

@@ -349,4 +349,16 @@ TEST_CASE("a list of codes gets a row for each, also if one is damaged") {
   CHECK(levels({"check", "--codes", "-"}, "\n").status == 2);
 }
 
+TEST_CASE("equal codes of a class are searched once, and each keeps its name and grade") {
+  const std::string solved = levels({"code", "--level", "1", "-"}, solution_of(0)).out,
+                    unsolved = levels({"code", "--level", "1", "-"}, board_of("1")).out;
+  const Answer one = levels({"check", "--codes", "-"}, "Ana," + solved);
+  const Answer all = levels({"check", "--codes", "-"}, "Ana," + solved + "Ben," + unsolved + "Cleo," + solved);
+  CHECK(contains(one.error, "Searching"));
+  CHECK(all.error == one.error);
+  CHECK(all.status == 1);
+  CHECK(contains(all.out, "Ben    delivered-twice  0"));
+  CHECK(contains(all.out, "Cleo   delivered-twice  3\n"));
+}
+
 }  // namespace ackboard::testing::cli_levels_test
