@@ -52,36 +52,51 @@ class BoardComparison {
         ignored_(ignored) {}
 
   Drift compare() {
-    std::vector<std::string> names;
-    names.reserve(imported_.queues.size());
-    for (const ImportedQueue& queue : imported_.queues) names.push_back(in_quotes(queue.name));
-    constexpr std::size_t kMostNames = 10;
-    if (names.size() > kMostNames) {
-      names.resize(kMostNames);
-      names.emplace_back("others");
-    }
-    const std::string others = names.empty() ? "" : "; it has " + listed(names);
     for (const PartDraft& part : draft_.parts) {
       if (part.kind->name != "broker") continue;
-      const auto queue = std::find_if(imported_.queues.begin(), imported_.queues.end(),
-                                      [&part](const ImportedQueue& each) { return each.name == part.name; });
+      const auto queue =
+          std::find_if(imported_.queues.begin(), imported_.queues.end(), [&](const ImportedQueue& each) {
+            return (each.name == part.name || each.full_name == part.name) && name_of(each) == part.name;
+          });
       const std::vector<const PartDraft*> consumers = consumers_of(part);
       if (queue != imported_.queues.end()) {
-        compare_queue(*queue, part, consumers);
+        compare_queue(with_names_of_scenario(*queue), part, consumers);
       } else if (std::any_of(consumers.begin(), consumers.end(),
                              [](const PartDraft* each) { return is_lambda(*each); })) {
-        add_missing(part.name,
-                    "the infrastructure has no queue of this name with an active Lambda consumer" + others);
+        add_missing(part.name, "the infrastructure has no queue of this name with an active Lambda consumer" +
+                                   other_queues());
       }
     }
     if (drift_.queues.empty() && drift_.agreement() != Drift::Agreement::drifts) {
-      drift_.differences.push_back({Mismatch::drift, "board", board_.place, "", "",
-                                    "no broker has the name of a queue in the infrastructure" + others});
+      drift_.differences.push_back(
+          {Mismatch::drift, "board", board_.place, "", "",
+           "no broker has the name of a queue in the infrastructure" + other_queues()});
     }
     return std::move(drift_);
   }
 
  private:
+  // An older import wrote the full name.
+  [[nodiscard]] const std::string& name_of(const ImportedPart& part) const {
+    return board_.find(part.full_name) != nullptr ? part.full_name : part.name;
+  }
+
+  [[nodiscard]] ImportedQueue with_names_of_scenario(ImportedQueue queue) const {
+    queue.name = name_of(queue);
+    for (ImportedConsumer& consumer : queue.consumers) consumer.name = name_of(consumer);
+    return queue;
+  }
+
+  // The end of a sentence about a queue that is missing.
+  [[nodiscard]] std::string other_queues() const {
+    constexpr std::size_t kMostNames = 10;
+    std::vector<std::string> names;
+    for (std::size_t at = 0; at < std::min(imported_.queues.size(), kMostNames); ++at)
+      names.push_back(in_quotes(name_of(imported_.queues[at])));
+    if (imported_.queues.size() > kMostNames) names.emplace_back("others");
+    return names.empty() ? "" : "; it has " + listed(names);
+  }
+
   [[nodiscard]] std::vector<const PartDraft*> consumers_of(const PartDraft& broker) const {
     std::vector<const PartDraft*> consumers;
     for (const PartDraft& part : draft_.parts) {
@@ -227,18 +242,11 @@ class BoardComparison {
 };
 
 // Nothing if the document has no complete board, as where each variant supplies a part of it.
-std::optional<Drift> drift_of_board(Import imported, const Node& document,
+std::optional<Drift> drift_of_board(const Import& imported, const Node& document,
                                     const std::vector<std::string>& ignored) {
   std::vector<Problem> problems;
   const std::optional<BoardDraft> draft = read_board_draft({document, {}, problems});
   if (!draft) return std::nullopt;
-  const auto use_name_of_scenario = [&document](ImportedPart& part) {
-    if (node_at(document, "board").find(part.full_name) != nullptr) part.name = part.full_name;
-  };
-  for (ImportedQueue& queue : imported.queues) {
-    use_name_of_scenario(queue);
-    std::for_each(queue.consumers.begin(), queue.consumers.end(), use_name_of_scenario);
-  }
   return BoardComparison(imported, document, *draft, ignored).compare();
 }
 
