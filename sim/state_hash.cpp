@@ -117,11 +117,10 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
 
   StateHasher hash(*this, kind);
   hash.add_exact(hash.history(now - kStart), skipped, failed_check != nullptr);
-  hash_tables(hash, jobs, submissions.range(0), effects, undos, totals, scans, relayed, outbox, messages,
-              attempts, transactions, waiting, keys, kept, store_rows, staged, partitions, members, positions,
-              links, parts,
-              std::span(deliveries.size() == 0 ? nullptr : &deliveries[0], deliveries.size())
-                  .subspan(first_delivery));
+  hash_tables(
+      hash, jobs, submissions.range(0), effects, undos, totals, scans, relayed, outbox, messages, attempts,
+      transactions, waiting, keys, kept, store_rows, staged, partitions, members, positions, links, parts,
+      std::span(deliveries.empty() ? nullptr : &deliveries[0], deliveries.size()).subspan(first_delivery));
   for (const PendingEvent& pending : hashed_events_) hash_event(pending, state_, hash);
   for (const Time first : known) hash.add_exact(first);
   for (const Time at : enqueued) hash.add_exact(at);

@@ -55,7 +55,8 @@ ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
   State& state = simulation_.state();
   const LinkRow& row = link_row(event.link);
   const SubmissionId submission{event.subject};
-  const JobId job = state.submissions[event.subject].job;
+  SubmissionRow& published = state.submissions[event.subject];
+  const JobId job = published.job;
   if (!row.server_up || event.session != row.server_session) {
     simulation_.note(What::publish_lost, part_id_, job, kNoMessage, event.number, event.cause);
     return;
@@ -71,27 +72,29 @@ ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
   const bool is_known =
       first != nullptr && *first != kNever && simulation_.now() < later(*first, *params_.drops_repeats_for);
   const std::uint16_t process = process_of_publisher(event);
-  const bool is_retry = params_.drops_retries && state.submissions[event.subject].stored_by == process;
+  const bool is_retry = params_.drops_retries && published.stored_by == process;
   if (is_known || is_retry) return answer_with(What::ignored);
   if (simulation_.asks(Question::routing, part_id_) && has_no_queue(event))
     return answer_with(What::unrouted);
   if (is_full()) return answer_with(What::refused);
   if (first != nullptr) *first = simulation_.now();
-  if (params_.drops_retries) state.submissions[event.subject].stored_by = process;
-  const EntryId stored = take_in(submission, event.cause);
+  if (params_.drops_retries) published.stored_by = process;
+  const EntryId stored = take_in(submission, published, event.cause);
   if (simulation_.board().links[index(event.link)].confirms) answer(event, false, stored);
   dispatch_after_this_instant();
 }
 
-ACKBOARD_INLINE EntryId Broker::take_in(SubmissionId submission, EntryId cause) {
-  ++stored_of(simulation_.state().submissions[index(submission)].job);
+ACKBOARD_INLINE EntryId Broker::take_in(SubmissionId submission, const SubmissionRow& published,
+                                        EntryId cause) {
+  ++stored_of(published.job);
   EntryId stored = kNoEntry;
-  for (const QueueId queue : part_.queues) stored = store(submission, queue, cause);
+  for (const QueueId queue : part_.queues) stored = store(submission, published, queue, cause);
   return stored;
 }
 
 void Broker::accept(SubmissionId submission) {
-  take_in(submission, simulation_.state().submissions[index(submission)].entry);
+  const SubmissionRow& published = simulation_.state().submissions[index(submission)];
+  take_in(submission, published, published.entry);
   dispatch_soon();
 }
 
@@ -162,13 +165,14 @@ std::uint32_t& Broker::stored_of(JobId job) {
                                   : simulation_.relayed_row(job, part_id_).stored;
 }
 
-ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, QueueId queue, EntryId cause) {
+ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, const SubmissionRow& published, QueueId queue,
+                                      EntryId cause) {
   State& state = simulation_.state();
   const MessageId message{static_cast<std::uint32_t>(state.messages.size())};
   MessageRow& row = state.messages.emplace_back();
   row.submission = submission;
-  row.job = state.submissions[index(submission)].job;
-  row.identity = state.submissions[index(submission)].identity;
+  row.job = published.job;
+  row.identity = published.identity;
   row.broker = part_id_;
   row.queue = queue;
   row.copy = stored_of(row.job);

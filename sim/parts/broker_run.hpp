@@ -80,7 +80,7 @@ class Broker {
  private:
   // Publishing (broker_run.cpp).
   void on_publish(const Event& event);
-  EntryId take_in(SubmissionId submission, EntryId cause);
+  EntryId take_in(SubmissionId submission, const SubmissionRow& published, EntryId cause);
   bool has_no_queue(const Event& publish);
   [[nodiscard]] std::uint16_t process_of_publisher(const Event& publish) const;
   [[nodiscard]] bool is_full() const;
@@ -90,7 +90,7 @@ class Broker {
   }
   std::uint32_t& stored_of(JobId job);
   [[nodiscard]] bool outlives_crash(const MessageRow& row) const;
-  EntryId store(SubmissionId submission, QueueId queue, EntryId cause);
+  EntryId store(SubmissionId submission, const SubmissionRow& published, QueueId queue, EntryId cause);
   void answer(const Event& publish, bool refused, EntryId cause);
   void forget_unconfirmed_messages(EntryId cause);
   void forget_acknowledgments(EntryId cause);

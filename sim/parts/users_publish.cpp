@@ -8,15 +8,15 @@
 namespace ackboard {
 
 void Users::publish(SubmissionId id, EntryId cause) {
-  EntryId entry = note_published(id, cause);
   SubmissionRow& row = row_of(id);
+  EntryId entry = note_published(row, cause);
   if (params_.confirms) {
-    if (row.state == SubmissionState::unconfirmed) forget_unconfirmed(id);
-    remember_unconfirmed(id);
+    if (row.state == SubmissionState::unconfirmed) forget_unconfirmed(row);
+    remember_unconfirmed(id, row);
   } else {
-    accept(id);
+    accept(row);
   }
-  const Passage whose{.job = row.job, .copy = job_of(id).publishes};
+  const Passage whose{.job = row.job, .copy = job_of(row).publishes};
   const Event event{.signal = Signal::publish_arrives,
                     .link = link_id_,
                     .session = simulation_.state().links[index(link_id_)].client_session,
@@ -25,9 +25,8 @@ void Users::publish(SubmissionId id, EntryId cause) {
   simulation_.send(Crossing::publish, event, entry, [&whose] { return whose; });
 }
 
-ACKBOARD_INLINE EntryId Users::note_published(SubmissionId id, EntryId cause) {
-  SubmissionRow& row = row_of(id);
-  JobRow& job = job_of(id);
+ACKBOARD_INLINE EntryId Users::note_published(SubmissionRow& row, EntryId cause) {
+  JobRow& job = job_of(row);
   job.has_confirms = params_.confirms;
   job.is_persistent = params_.persistent;
   job.is_mandatory = params_.mandatory;
@@ -46,24 +45,23 @@ ACKBOARD_INLINE EntryId Users::note_published(SubmissionId id, EntryId cause) {
 ACKBOARD_INLINE void Users::on_confirm(const Event& event) {
   const LinkRow& link = simulation_.state().links[index(link_id_)];
   if (!link.client_up || event.session != link.client_session) return;
-  const SubmissionId id{event.subject};
-  SubmissionRow& row = row_of(id);
+  SubmissionRow& row = row_of(SubmissionId{event.subject});
   const bool refused = event.aux != 0;
   // Without confirms nothing is awaited, but what no queue took comes back.
   const bool is_returned = refused && !params_.confirms;
   if (row.state != SubmissionState::unconfirmed && !is_returned) return;
   if (is_returned) {
     row.state = SubmissionState::told_failed;
-    job_of(id).accepted = is_accepted_otherwise(row.job);
+    job_of(row).accepted = is_accepted_otherwise(row.job);
     tell_schedulers(simulation_, row.job);
   } else {
-    forget_unconfirmed(id);
+    forget_unconfirmed(row);
   }
   row.entry = simulation_.note(refused ? What::told_failed : What::confirmed, part_id_, row.job, kNoMessage,
                                event.number, event.cause);
-  if (!refused) return accept(id);
+  if (!refused) return accept(row);
   row.state = SubmissionState::told_failed;
-  job_of(id).told_failed = true;
+  job_of(row).told_failed = true;
 }
 
 // The first time it was asked for, or another.
@@ -91,24 +89,23 @@ void Users::on_confirm_overdue() {
   watch_oldest();
 }
 
-ACKBOARD_INLINE void Users::accept(SubmissionId id) {
-  row_of(id).state = SubmissionState::accepted;
-  job_of(id).accepted = true;
-  if (!simulation_.state().scans.empty()) tell_schedulers(simulation_, row_of(id).job);
+ACKBOARD_INLINE void Users::accept(SubmissionRow& row) {
+  row.state = SubmissionState::accepted;
+  job_of(row).accepted = true;
+  if (!simulation_.state().scans.empty()) tell_schedulers(simulation_, row.job);
 }
 
 // After the last publish the user is told that the job failed. It may have been done all the same.
 void Users::tell_failed(SubmissionId id) {
-  forget_unconfirmed(id);
   SubmissionRow& row = row_of(id);
+  forget_unconfirmed(row);
   row.state = SubmissionState::told_failed;
-  job_of(id).told_failed = true;
+  job_of(row).told_failed = true;
   row.entry =
-      simulation_.note(What::told_failed, part_id_, row.job, kNoMessage, job_of(id).publishes, row.entry);
+      simulation_.note(What::told_failed, part_id_, row.job, kNoMessage, job_of(row).publishes, row.entry);
 }
 
-void Users::remember_unconfirmed(SubmissionId id) {
-  SubmissionRow& row = row_of(id);
+void Users::remember_unconfirmed(SubmissionId id, SubmissionRow& row) {
   row.state = SubmissionState::unconfirmed;
   row.previous = state_.newest;
   row.next = kNone;
@@ -117,8 +114,7 @@ void Users::remember_unconfirmed(SubmissionId id) {
   state_.newest = static_cast<std::uint32_t>(id);
 }
 
-ACKBOARD_INLINE void Users::forget_unconfirmed(SubmissionId id) {
-  const SubmissionRow& row = row_of(id);
+ACKBOARD_INLINE void Users::forget_unconfirmed(const SubmissionRow& row) {
   (row.previous == kNone ? state_.oldest : row_of(SubmissionId{row.previous}).next) = row.next;
   (row.next == kNone ? state_.newest : row_of(SubmissionId{row.next}).previous) = row.previous;
   if (state_.oldest == kNone && state_.timer != kNone) {

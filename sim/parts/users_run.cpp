@@ -102,9 +102,10 @@ ACKBOARD_INLINE void Users::ask_for(std::uint32_t ordinal) {
 
 // Without a connection, and without confirms that would tell.
 void Users::publish_into_nothing(SubmissionId id, EntryId cause) {
-  const EntryId published = note_published(id, cause);
-  accept(id);
-  simulation_.note(What::publish_lost, part_id_, row_of(id).job, kNoMessage, job_of(id).publishes, published);
+  SubmissionRow& row = row_of(id);
+  const EntryId published = note_published(row, cause);
+  accept(row);
+  simulation_.note(What::publish_lost, part_id_, row.job, kNoMessage, job_of(row).publishes, published);
 }
 
 // A user who clicks twice.
@@ -141,7 +142,7 @@ void Users::on_asked_again(const Event& event) {
     publish(id, row.entry);
   } else if (params_.confirms) {
     row.last_published = simulation_.now();
-    remember_unconfirmed(id);
+    remember_unconfirmed(id, row);
   } else {
     publish_into_nothing(id, row.entry);
   }

@@ -31,16 +31,16 @@ class Users {
 
   // Publishing, and what becomes of it (users_publish.cpp).
   void publish(SubmissionId id, EntryId cause);
-  EntryId note_published(SubmissionId id, EntryId cause);
+  EntryId note_published(SubmissionRow& row, EntryId cause);
   void publish_into_nothing(SubmissionId id, EntryId cause);
   void on_confirm(const Event& event);
   void on_confirm_overdue();
   [[nodiscard]] bool may_publish_again(SubmissionId id) { return row_of(id).publishes < params_.publishes; }
-  void accept(SubmissionId id);
+  void accept(SubmissionRow& row);
   bool is_accepted_otherwise(JobId job);
   void tell_failed(SubmissionId id);
-  void remember_unconfirmed(SubmissionId id);
-  void forget_unconfirmed(SubmissionId id);
+  void remember_unconfirmed(SubmissionId id, SubmissionRow& row);
+  void forget_unconfirmed(const SubmissionRow& row);
   void watch_oldest();
 
   [[nodiscard]] JobId job_at(std::uint32_t ordinal) const {
@@ -52,7 +52,7 @@ class Users {
   [[nodiscard]] std::span<const SubmissionRow> later_submissions() const {
     return simulation_.state().submissions.rows_from(simulation_.board().jobs);
   }
-  JobRow& job_of(SubmissionId id) { return simulation_.state().jobs[index(row_of(id).job)]; }
+  JobRow& job_of(const SubmissionRow& row) { return simulation_.state().jobs[index(row.job)]; }
   [[nodiscard]] bool connection_is_up() const { return simulation_.state().links[index(link_id_)].client_up; }
   [[nodiscard]] std::uint64_t sequence_of_next() const { return state_.first_sequence + state_.arrived; }
   Time deadline(SubmissionId id) { return later(row_of(id).last_published, params_.confirm_timeout); }
