@@ -104,9 +104,10 @@ class RunAdviser {
 
   // The latest advice for the same violations that fits this board, if it is free and passes the screen here.
   [[nodiscard]] std::optional<BriefRepair> reuse_advice(const MeasureList& violated) const {
-    for (auto given = ledger_.given.rbegin(); given != ledger_.given.rend(); ++given) {
+    for (std::size_t at = ledger_.given.size(); at-- > 0;) {
+      const AdviceLedger::Given& given = ledger_.given[at];
       const std::vector<Remedy> own =
-          given->violated == violated ? own_form_of(given->changes) : std::vector<Remedy>{};
+          given.violated == violated ? own_form_of(given.changes) : std::vector<Remedy>{};
       if (own.empty()) continue;
       std::optional<BriefRepair> found = search_from(own, false);
       const bool fits = found && found->repair.added_cost == 0 && found->repair.screening.passes &&
