@@ -27,7 +27,7 @@ inline std::string shop_scenario(int jobs, int subscribers, const std::string& k
     "db": {"kind": "database"},
     "relay": {"kind": "relay"},
     "orders": {"kind": "broker", "product": "sqs-standard", "lease": "60 s"},
-    "payer": {"kind": "worker", "concurrency": 4, "handler": [{"step": "call", "key": ")" +
+    "payer": {"kind": "worker", "concurrency": 20, "handler": [{"step": "call", "key": ")" +
          key + R"("}, "ack"]},
     "bank": {"kind": "payment_provider"})" +
          parts + R"(},
