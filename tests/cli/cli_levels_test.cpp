@@ -353,7 +353,8 @@ TEST_CASE("equal codes of a class are searched once, and each keeps its name and
   const std::string solved = levels({"code", "--level", "1", "-"}, solution_of(0)).out,
                     unsolved = levels({"code", "--level", "1", "-"}, board_of("1")).out;
   const Answer one = levels({"check", "--codes", "-"}, "Ana," + solved);
-  const Answer all = levels({"check", "--codes", "-"}, "Ana," + solved + "Ben," + unsolved + "Cleo," + solved);
+  const Answer all =
+      levels({"check", "--codes", "-"}, "Ana," + solved + "Ben," + unsolved + "Cleo," + solved);
   CHECK(contains(one.error, "Searching"));
   CHECK(all.error == one.error);
   CHECK(all.status == 1);
