@@ -55,7 +55,8 @@ ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
   State& state = simulation_.state();
   const LinkRow& row = link_row(event.link);
   const SubmissionId submission{event.subject};
-  const JobId job = state.submissions[event.subject].job;
+  SubmissionRow& published = state.submissions[event.subject];
+  const JobId job = published.job;
   if (!row.server_up || event.session != row.server_session) {
     simulation_.note(What::publish_lost, part_id_, job, kNoMessage, event.number, event.cause);
     return;
@@ -71,27 +72,29 @@ ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
   const bool is_known =
       first != nullptr && *first != kNever && simulation_.now() < later(*first, *params_.drops_repeats_for);
   const std::uint16_t process = process_of_publisher(event);
-  const bool is_retry = params_.drops_retries && state.submissions[event.subject].stored_by == process;
+  const bool is_retry = params_.drops_retries && published.stored_by == process;
   if (is_known || is_retry) return answer_with(What::ignored);
   if (simulation_.asks(Question::routing, part_id_) && has_no_queue(event))
     return answer_with(What::unrouted);
   if (is_full()) return answer_with(What::refused);
   if (first != nullptr) *first = simulation_.now();
-  if (params_.drops_retries) state.submissions[event.subject].stored_by = process;
-  const EntryId stored = take_in(submission, event.cause);
+  if (params_.drops_retries) published.stored_by = process;
+  const EntryId stored = take_in(submission, published, event.cause);
   if (simulation_.board().links[index(event.link)].confirms) answer(event, false, stored);
   dispatch_after_this_instant();
 }
 
-ACKBOARD_INLINE EntryId Broker::take_in(SubmissionId submission, EntryId cause) {
-  ++stored_of(simulation_.state().submissions[index(submission)].job);
+ACKBOARD_INLINE EntryId Broker::take_in(SubmissionId submission, const SubmissionRow& published,
+                                        EntryId cause) {
+  ++stored_of(published.job);
   EntryId stored = kNoEntry;
-  for (const QueueId queue : part_.queues) stored = store(submission, queue, cause);
+  for (const QueueId queue : part_.queues) stored = store(submission, published, queue, cause);
   return stored;
 }
 
 void Broker::accept(SubmissionId submission) {
-  take_in(submission, simulation_.state().submissions[index(submission)].entry);
+  const SubmissionRow& published = simulation_.state().submissions[index(submission)];
+  take_in(submission, published, published.entry);
   dispatch_soon();
 }
 
@@ -141,7 +144,7 @@ void Broker::on_restart(EntryId cause) {
   kind_.on_restart(*this, cause);
   State& state = simulation_.state();
   if (params_.time_to_live) {
-    for (std::size_t at = 0; at < state.messages.size(); ++at) {
+    for (std::size_t at = state.messages.first(); at < state.messages.size(); ++at) {
       const MessageRow& row = state.messages[at];
       if (row.broker == part_id_ && is_too_old(row)) on_expiry(MessageId{static_cast<std::uint32_t>(at)});
     }
@@ -162,13 +165,14 @@ std::uint32_t& Broker::stored_of(JobId job) {
                                   : simulation_.relayed_row(job, part_id_).stored;
 }
 
-ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, QueueId queue, EntryId cause) {
+ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, const SubmissionRow& published, QueueId queue,
+                                      EntryId cause) {
   State& state = simulation_.state();
   const MessageId message{static_cast<std::uint32_t>(state.messages.size())};
   MessageRow& row = state.messages.emplace_back();
   row.submission = submission;
-  row.job = state.submissions[index(submission)].job;
-  row.identity = state.submissions[index(submission)].identity;
+  row.job = published.job;
+  row.identity = published.identity;
   row.broker = part_id_;
   row.queue = queue;
   row.copy = stored_of(row.job);
@@ -245,7 +249,7 @@ void Broker::on_crash(EntryId cause) {
 // Those of the last moment were not on its disk yet, so these messages are there again.
 void Broker::forget_acknowledgments(EntryId cause) {
   State& state = simulation_.state();
-  for (std::size_t at = 0; at < state.messages.size(); ++at) {
+  for (std::size_t at = state.messages.first(); at < state.messages.size(); ++at) {
     const MessageId message{static_cast<std::uint32_t>(at)};
     MessageRow& row = state.messages[at];
     const bool is_saved = simulation_.now() >= later(row.since, params_.saves_acks_after);
@@ -273,7 +277,8 @@ void Broker::take_dead_letters_back(const Event& event) {
   if (!is_up()) return is_scheduled ? schedule_redrive() : void();
   // A message that is redriven for ever can publish in each round, so the rows after the last dead letter
   // grow.
-  for (std::size_t at = 0; at < state.messages.size() && counters().dead_lettered > 0; ++at) {
+  for (std::size_t at = state.messages.first(); at < state.messages.size() && counters().dead_lettered > 0;
+       ++at) {
     const MessageId message{static_cast<std::uint32_t>(at)};
     MessageRow& row = state.messages[at];
     if (row.broker != part_id_ || row.state != MessageState::dead_lettered) continue;
@@ -302,7 +307,7 @@ void Broker::take_dead_letters_back(const Event& event) {
 
 void Broker::forget_unconfirmed_messages(EntryId cause) {
   State& state = simulation_.state();
-  for (std::size_t at = 0; at < state.messages.size(); ++at) {
+  for (std::size_t at = state.messages.first(); at < state.messages.size(); ++at) {
     const MessageId message{static_cast<std::uint32_t>(at)};
     MessageRow& row = state.messages[at];
     const bool held = row.state == MessageState::ready || row.state == MessageState::unsettled;
