@@ -126,6 +126,10 @@ function(ackboard_precompile target header)
   ackboard_target(${target})
   target_link_libraries(${target} PRIVATE ackboard_headers ${ARGN})
   target_precompile_headers(${target} PRIVATE "<${header}>")
+  # g++ recognizes a `#pragma once` file by its bytes, so ccache must not reuse this header after a comment has changed.
+  if(CCACHE_PROGRAM AND CMAKE_CXX_COMPILER_LAUNCHER)
+    set_target_properties(${target} PROPERTIES CXX_COMPILER_LAUNCHER "env;CCACHE_DEPEND=1;${CMAKE_CXX_COMPILER_LAUNCHER}")
+  endif()
 endfunction()
 
 add_library(ackboard_headers INTERFACE)

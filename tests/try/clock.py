@@ -323,6 +323,30 @@ class Mysql(Trials):
         self.assertRegex(" ".join(result.stdout.split()), r"PASS.* the job ran again 1[01] min later")
         self.assertEqual([each.read_text() for each in self.folder.glob("wrong_waits")], [])
 
+    def test_a_server_that_cannot_load_the_clock_gets_a_remedy(self):
+        """AppArmor can forbid the server to map the clock's library. The loader then starts it without."""
+        self.folder.chmod(0o755)  # under root, the server runs as another user
+        for name in "mysqld", "mariadbd":
+            (self.folder / name).write_text('#!/bin/sh\nexec env -u LD_PRELOAD /usr/sbin/mariadbd "$@"\n')
+            (self.folder / name).chmod(0o755)
+        (self.folder / "worker.sh").write_text("""
+            sql() { mariadb --no-defaults -BN -uroot -h127.0.0.1 -P"$MYSQL_PORT" ackboard_test -e "$1"; }
+            while sleep 1; do
+              for id in $(sql 'select id from jobs where not taken'); do
+                sql "update jobs set taken = true where id = '$id'"
+                sql "begin; insert into ledger values ('$id'); delete from jobs where id = '$id'; commit"
+              done
+            done""")
+        result = subprocess.run(
+            [ACKBOARD, "try", "--database", "temporary:mysql", "--jobs", "1", "--watch", "0s", "--compare", "ledger",
+             "--migrate", "create table jobs (id text, taken bool); create table ledger (payment text)",
+             "--enqueue", """mariadb -uroot ackboard_test -e "insert into jobs values ('{id}', false)" """,
+             "--wait", "3s", "--fault", "kill before the 2nd commit of job 1", "--", "sh", "worker.sh"],
+            cwd=self.folder, text=True, timeout=900, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+            env={**os.environ, "PATH": f"{self.folder}:{os.environ['PATH']}"})
+        self.assertEqual(result.returncode, 3, result.stdout)
+        self.assertIn("If AppArmor confines that program, put a copy of it first", " ".join(result.stdout.split()))
+
 
 if __name__ == "__main__":
     suite.main()

@@ -155,6 +155,8 @@ TEST_CASE_METHOD(Steps, "fault table: Redis refuses the application's commands a
   CHECK(error("SET to redis", FaultAction::fail).starts_with("OOM "));
   CHECK(error("DEL to redis", FaultAction::fail).starts_with("READONLY "));
   CHECK(error("GET to redis", FaultAction::fail).starts_with("LOADING "));
+  CHECK(error("HTTL to redis", FaultAction::fail).starts_with("LOADING "));
+  CHECK(error("HSETEX to redis", FaultAction::fail).starts_with("OOM "));
   CHECK(error("SET to redis", FaultAction::outage).starts_with("READONLY "));
   CHECK(error("SET to redis", FaultAction::long_outage).starts_with("LOADING "));
 }

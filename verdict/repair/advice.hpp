@@ -35,8 +35,8 @@ std::vector<std::string> guards_of(const Variant& original, const Repair& whole,
                                    const std::string& evidence);
 
 // Advice for a variant whose run fails with its own faults and this seed. That run passes with the advice,
-// and fails if any of its changes is left out. With Context::advice, the search confirms each advice only for
-// the first run that gets it, and only while the command's budget lasts.
+// and fails if any of its changes is left out. With Context::advice, free advice is reused without another
+// search, and the search confirms new advice only while the command's budget lasts.
 std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context);
 
 // Advice for a variant from variant_to_search(), whose search with these options has failed. `in_file` is
