@@ -71,6 +71,30 @@ TEST_CASE_METHOD(Unlisted, "a job's state is followed into a second table, and n
   CHECK_FALSE(state.is_side_row(queue, {}));
 }
 
+TEST_CASE_METHOD(Unlisted, "in a log of a job's states, only the latest row can keep it open") {
+  for (const char* const table : {"inbox", "inbox_log"}) has_key(table, "id");
+  const RowChange job = added("inbox", kOne, {{"id", "1"}, {"payload", id_text(kOne)}});
+  const auto logged = [](const char* key, const char* of, const char* status, const char* is_counted) {
+    return added("inbox_log", 0, {{"id", key}, {"job_id", of}, {"status", status}, {"counted", is_counted}});
+  };
+  const auto open_rows = [&](RowChanges rows) {
+    std::string keys;
+    for (const QueueEntry& entry : state.entries_of(kOne, linked(std::move(rows))))
+      keys += entry.is_open() ? entry.row.after.at("id") + " " : "";
+    return keys;
+  };
+  // The first row of the log has the job's number by chance.
+  const RowChange first = logged("1", "1", "queued", "t");
+  state.learn_enqueued(kOne, {job, logged("1", "1", "queued", "f")});
+  CHECK(open_rows({first, logged("2", "2", "done", "t")}) == "1 ");
+  CHECK(open_rows({first, logged("9", "1", "running", "t")}) == "9 ");
+  CHECK(open_rows({first, logged("9", "1", "running", "t"), logged("10", "1", "queued", "f")}) == "10 ");
+  const RowChanges finished = linked({first, logged("2", "1", "done", "f")});
+  state.learn_finished(kOne, finished);
+  CHECK(state.encoded_rows_of(kOne, finished, 1).empty());
+  CHECK(state.is_side_row(finished.back(), {}));
+}
+
 TEST_CASE_METHOD(Unlisted, "a job whose row never changes is finished by the rows that refer to it") {
   has_key("tasks", "id");
   const auto task = [](JobId id, const char* key) {

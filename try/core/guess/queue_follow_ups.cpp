@@ -42,6 +42,10 @@ void QueueState::learn_follow_ups(const RowChanges& rows) {
     const auto info = stores_.places.find(place);
     if (!home.is_encoded || home.enqueued != 1 || info == stores_.places.end() || info->second.is_key_value)
       continue;
+    // The further rows in a log of states are no new jobs.
+    if (std::ranges::any_of(
+            rows, [&](const RowChange& row) { return row.place == place && is_earlier_state(row, rows); }))
+      continue;
     FollowUps found;
     for (const RowChange& row : rows) {
       if (is_new_row_of(row, first_job_) && row.before.empty() && row.place == place)

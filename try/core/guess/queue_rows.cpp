@@ -26,12 +26,6 @@ bool has_state_column(const RowChange& row) {
   return std::ranges::any_of(row.after, [](const auto& cell) { return names_state(cell.first); });
 }
 
-// The table's key, if that is one column.
-std::string single_key_of(const StorePlace& place, const StoreCatalog& stores) {
-  const auto info = stores.places.find(place);
-  return info != stores.places.end() && info->second.key.size() == 1 ? info->second.key.front() : "";
-}
-
 // "job_id" refers to "app_jobs".
 bool refers_to_table(const std::string& column, const StorePlace& place) {
   const std::vector<std::string> words = words_in(column);
@@ -48,11 +42,13 @@ int strength_of_link(const RowLink& link, const RowChange& row, const StoreCatal
                         (has_state_column(row) || has_word(link.place.name, " job task "));
   if (!from_job && !from_row) return 0;
   if (row.after.at(link.column).size() >= kShortestRandomId) return 4;
-  if (from_job && refers_to_table(link.column, link.job_place)) return 3;
+  const bool is_beside = name_space_of(link.place.name) == name_space_of(link.job_place.name);
+  const bool names_job = is_beside && has_word(link.column, " job task ") && has_word(link.column, " id ");
+  if (from_job && (names_job || refers_to_table(link.column, link.job_place))) return 3;
   if (from_row && refers_to_table(link.job_column, link.place)) return 2;
   const bool is_same_id = link.column == link.job_column && has_word(link.column, " id uuid ") &&
                           (link.column != "id" || from_row) && from_job;
-  return is_same_id && name_space_of(link.place.name) == name_space_of(link.job_place.name) ? 1 : 0;
+  return is_same_id && is_beside ? 1 : 0;
 }
 
 std::string schema_of_place(const StorePlace& place) {
@@ -73,6 +69,11 @@ bool is_finished_job_record(const RowChange& row) {
 
 std::string cell_or_empty(const RowValues& row, const std::string& column) {
   return row.contains(column) ? row.at(column) : "";
+}
+
+std::string single_key_of(const StorePlace& place, const StoreCatalog& stores) {
+  const auto info = stores.places.find(place);
+  return info != stores.places.end() && info->second.key.size() == 1 ? info->second.key.front() : "";
 }
 
 bool is_new_row_of(const RowChange& row, JobId job) { return row.owner == job && !row.after.empty(); }

@@ -9,6 +9,8 @@
 namespace ackboard::trial {
 
 std::string cell_or_empty(const RowValues& row, const std::string& column);
+// The table's key, if that is one column.
+std::string single_key_of(const StorePlace& place, const StoreCatalog& stores);
 bool is_new_row_of(const RowChange& row, JobId job);
 // Whether the row is a member of one of these sets, and has the ID at the end of the job's key.
 bool lists_job(const RowChange& row, const KnownQueue::Names& sets, const RowChange& job);

@@ -136,6 +136,19 @@ std::optional<EntryStatus> QueueState::status_elsewhere(const RowChange& row, co
   return status;
 }
 
+// A queue may log each state of a job in a new row. An earlier row then says nothing, even if a timer changes
+// it.
+bool QueueState::is_earlier_state(const RowChange& row, const RowChanges& all) const {
+  const auto link = std::ranges::find(links_, row.place, &RowLink::place);
+  if (link == links_.end() || !has_unfinished_state(row)) return false;
+  const std::string key = single_key_of(row.place, stores_);
+  const auto number_of = [&](const RowChange& each) { return amount_in(cell_or_empty(each.after, key)); };
+  return number_of(row) && std::ranges::any_of(all, [&](const RowChange& each) {
+           return each.place == row.place && number_of(each) > number_of(row) &&
+                  cell_or_empty(each.after, link->column) == cell_or_empty(row.after, link->column);
+         });
+}
+
 std::optional<EntryStatus> QueueState::inferred_status(const RowChange& row, const RowChanges& all) const {
   const auto found = homes_.find(row.place);
   const auto info = stores_.places.find(row.place);
@@ -153,6 +166,7 @@ std::optional<EntryStatus> QueueState::inferred_status(const RowChange& row, con
   const Home& home = found->second;
   if (!holds_jobs(row.place)) return std::nullopt;
   if (row.after.contains(kStreamStateColumn)) return EntryStatus::pending;
+  if (is_earlier_state(row, all)) return EntryStatus::done;
   if (const std::optional<EntryStatus> status = status_elsewhere(row, all)) return status;
   if (cursor_ && cursor_->of == row.place) {
     const bool is_passed = std::ranges::any_of(all, [&](const RowChange& each) {

@@ -105,6 +105,7 @@ class QueueState {
 
   void learn_follow_ups(const RowChanges& rows);
   [[nodiscard]] bool may_be_next_queue(const StorePlace& place) const;
+  [[nodiscard]] bool is_earlier_state(const RowChange& row, const RowChanges& all) const;
   [[nodiscard]] bool holds_jobs(const StorePlace& place) const;
   [[nodiscard]] std::optional<QueueEntry::Status> inferred_status(const RowChange& row,
                                                                   const RowChanges& all) const;
