@@ -61,7 +61,8 @@ class Gate(Reminders):
         self.trial(1, "keeps_claim", *GATE)
 
     def test_an_unfinished_trial_writes_no_baseline(self):
-        result = subprocess.run([ACKBOARD, "try", "--report", "baseline=known.json", *self.words("", "--budget", "1ms")],
+        result = subprocess.run([ACKBOARD, "try", "--report", "baseline=known.json",
+                                 *self.words("", "--budget", "1ms")],
                                 cwd=self.folder, text=True, timeout=300, capture_output=True)
         self.assertNotEqual(result.returncode, 0)
         self.assertIn("no baseline was written", result.stderr)

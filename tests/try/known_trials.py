@@ -74,11 +74,12 @@ def run_case(series, name, site):
     case, mistakes, arguments = CASES[name], [], series.arguments
     with contextlib.nullcontext() if arguments.bare else LivedIn(arguments.ackboard) as place:
         words = deploy(name, site, place and place.folder, arguments.temporary)
-        if arguments.quick and case.is_quick and "--fault" not in words:
+        if arguments.quick and case.is_quick and case.fails_fast and "--fault" not in words:
             # Another fault may fail first, so only the verdict is checked.
             case, words = case._replace(says=(), never_says=()), ["--quick", "--fail-fast", *words]
         for _ in range(case.trials):
-            result = series.trial(site, ["--verbose", *words], place=place, accepts="pass" in case.verdicts)
+            result = series.trial(site, ["--verbose", *words], place=place, accepts="pass" in case.verdicts,
+                                  fails_fast=case.fails_fast)
             mistakes += mistakes_in(case, result["verdict"], (site.folder / "output.txt").read_text())
         mistakes += place.damage() if place else []
     return {**result, "is_right": not mistakes, "note": " ".join(mistakes)}

@@ -62,7 +62,7 @@ class Series(Servers):
         self.folder.mkdir(parents=True, exist_ok=True)
         signal.signal(signal.SIGTERM, signal.default_int_handler)
 
-    def trial(self, site, words, ackboard=None, place=None, accepts=False):
+    def trial(self, site, words, ackboard=None, place=None, accepts=False, fails_fast=True):
         """Runs a review, or a trial up to its first failure. The output goes to output.txt in the site's folder.
 
         The trial runs in `place`, which is a LivedIn, or else in that folder. With `accepts`, its questions are
@@ -71,7 +71,7 @@ class Series(Servers):
         if self.is_stopping:
             raise concurrent.futures.CancelledError()
         ackboard = ackboard or (place or self.arguments).ackboard
-        command = [str(ackboard), "try", "--fail-fast", *self.arguments.options, *words]
+        command = [str(ackboard), "try", *["--fail-fast"] * fails_fast, *self.arguments.options, *words]
         (site.folder / "command.txt").write_text(shlex.join(command) + "\n")
         path = os.pathsep.join([PROGRAM_PATH.split(os.pathsep)[0], os.path.dirname(sys.executable), PROGRAM_PATH])
         options = place.process_options() if place else {"cwd": site.folder, "env": {**os.environ, "PATH": path}}

@@ -20,6 +20,7 @@ class Case(NamedTuple):
     leaves_out: tuple = ()  # words that must stand under "Not tested"
     trials: int = 1  # how often the trial runs on the same stores
     is_quick: bool = True  # whether --quick runs the fault that decides the case
+    fails_fast: bool = True  # whether the first failure is enough
 
 
 def endpoint(handler, *options):

@@ -20,12 +20,15 @@ def withdrawal(*options):
 
 CASES = {
     "whole_row": Case(("--jobs", "1", "--webhook", "/", "--payload", '{"id": "{id}", "stage": "settled"}',
-                       "--older", '{"id": "{id}", "stage": "pending"}', "--", "python3", "two_bugs.py", "whole_row"), FAIL,
+                       "--older", '{"id": "{id}", "stage": "pending"}', "--keep-going",
+                       "--", "python3", "two_bugs.py", "whole_row"), FAIL,
                       says=(r"Worst of 2 problems: early event race.*amount_paid \(0 instead of 999\).*Lock the row.*"
-                            r"Another failure: late event.*bank_stage",)),
+                            r"Another failure: late event.*bank_stage",), fails_fast=False),
     "two_grants": Case(temporary("two_bugs.sql", "--webhook", "/", "--payload", '{"id": "{id}"}',
                                  "--", "python3", "two_bugs.py", "two_grants"), FAIL,
-                       says=(r"Worst of \d problems: [^.]*\. Result: payment 1 never written to credits\[kind=exports\]",)),
+                       says=(r"Worst of \d problems: [^.]*\. Result: "
+                             r"payment 1 never written to credits\[kind=exports\]",),
+                       fails_fast=False),
     "job_before_commit": Case(temporary("two_bugs.sql", "--webhook", "/", "--payload", '{"id": "{id}"}', "--smtp",
                                         "--proxy", "redis=temporary", "--worker", "python3 two_bugs.py worker",
                                         "--", "python3", "two_bugs.py", "early_job"), FAIL,

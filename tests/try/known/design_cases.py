@@ -56,9 +56,11 @@ CASES = {
                           says=("shipped",), never_says=("INCONCLUSIVE",)),
     "broken_short_key": Case(with_redis("broken_short_key"), FAIL, says=("expired key", "credited twice")),
     "broken_short_key:own_event": Case(with_redis("broken_short_key", *OWN_EVENT, *EXPIRY), FAIL),
-    "broken_key_of_a_day": Case(with_redis("broken_key_of_a_day", *EXPIRY), FAIL, says=("retries an event for 3 days",)),
+    "broken_key_of_a_day": Case(with_redis("broken_key_of_a_day", *EXPIRY), FAIL,
+                                says=("retries an event for 3 days",)),
     "broken_key_of_a_day:own_event": Case(with_redis("broken_key_of_a_day", *OWN_EVENT), QUESTION,
-                                          says=(r"within 24 h, after which seen:\* has expired \(payment 1 credited twice",)),
+                                          says=(r"within 24 h, after which seen:\* has expired "
+                                                r"\(payment 1 credited twice",)),
     "broken_short_key_beside_cache": Case(with_redis("broken_short_key_beside_cache", *OWN_EVENT, *EXPIRY), FAIL),
     "broken_expiring_total": Case(with_redis("broken_expiring_total", *EXPIRY), FAIL, says=("revenue",)),
     "correct_key_of_a_week": Case(with_redis("correct_key_of_a_week"), PASS, never_says=("INCONCLUSIVE",)),
@@ -69,7 +71,8 @@ CASES = {
                                  says=("erases the finished payments",)),
     "rent_of_one_day": Case(scheduled("rent_of_one_day", *MISSED), QUESTION, says=("300 instead of 400",)),
     "rent_of_each_day": Case(scheduled("rent_of_each_day", *MISSED), PASS, never_says=("INCONCLUSIVE",)),
-    "rent_of_each_day:whole": Case(scheduled("rent_of_each_day", *DAILY), QUESTION, says=("more work in plans.balance within 3 days",),
+    "rent_of_each_day:whole": Case(scheduled("rent_of_each_day", *DAILY), QUESTION,
+                                   says=("more work in plans.balance within 3 days",),
                                    never_says=("missed run rightly", "adds up to"), is_quick=False),
     "renewal_from_today": Case(scheduled("renewal_from_today", *MISSED), QUESTION, says=("moves plans.due",)),
     **{name: Case(scheduled(name, *MISSED), PASS, never_says=("INCONCLUSIVE",))
