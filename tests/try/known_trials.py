@@ -22,7 +22,8 @@ CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
                     "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis", "store": "redis",
                     "celery": "celery", "defer": "celery", "rabbitmq": "pika",
-                    "own_queues.py": "redis", "designs.py": "redis", "two_bugs.py": "redis", "redis_scripts.py": "redis"}
+                    "own_queues.py": "redis", "designs.py": "redis", "two_bugs.py": "redis",
+                    "redis_scripts.py": "redis"}
 PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node"}
 PACKAGES, PACKAGE_OF_WORD = CONSUMERS.parent / "guests/sdk/node_modules", {"last_attempt.cjs": "bullmq"}
 

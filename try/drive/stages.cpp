@@ -391,10 +391,10 @@ Task<> Stages::control_period() {
   traits.has_recurring_work = true;
   // The fault "more runs" reports a single repeat.
   if (options.fault.empty() && !traits.further.repeats_later) {
+    const std::string extent = " within " + recovery_text(horizon) + " (" + damage + ")";
     for (const std::string& place : places)
       traits.assumptions["recurring:" + place] = {
-          "a finished payment rightly gets more work in " + place + " within " + recovery_text(horizon) +
-              " (" + damage + ")",
+          ("a finished payment rightly gets more work in " + place).append(extent),
           "If the work is due only once, record that it is done, and select only what has no such record."};
   }
   traits.immediate_rerun = "Even without a fault, a payment's result changed within " +

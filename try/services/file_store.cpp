@@ -16,7 +16,7 @@ std::string folder_of_consumer() {
                                     : fs::current_path().string();
 }
 
-bool is_cache(const std::string& path) {
+bool holds_no_effect(const std::string& path) {
   return is_stateless(path) || boost::contains(path, "/.cache/") || is_within(path, "/dev");
 }
 
@@ -89,7 +89,7 @@ FileStore::File* FileStore::file_at(const std::string& path) {
     known->second.last_run = history.runs.size();
     return &known->second;
   }
-  if (path.empty() || is_cache(path) || is_within(path, folder) || is_of_sqlite(path)) return nullptr;
+  if (path.empty() || holds_no_effect(path) || is_within(path, folder) || is_of_sqlite(path)) return nullptr;
   // The folders of a temporary file differ between trials.
   const bool is_outside = is_temporary(path);
   const std::string form =

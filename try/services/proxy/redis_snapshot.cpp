@@ -229,8 +229,9 @@ Task<bool> RedisReader::expire(std::string key) {
   commands[0] = {"SELECT", database_of_[redis_key_form(key)]};
   commands[1] = {"PEXPIRE", key, "0"};
   co_await execute(commands);
-  if (!error_.empty()) connection_.close();
-  co_return error_.empty();
+  const bool has_expired = error_.empty();
+  if (!has_expired) connection_.close();
+  co_return has_expired;
 }
 
 // Before 7.4, Redis responds to HPTTL with an error, and no field can expire.
