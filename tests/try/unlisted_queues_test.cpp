@@ -75,7 +75,9 @@ TEST_CASE_METHOD(Unlisted, "in a log of a job's states, only the latest row can 
   for (const char* const table : {"inbox", "inbox_log"}) has_key(table, "id");
   const RowChange job = added("inbox", kOne, {{"id", "1"}, {"payload", id_text(kOne)}});
   const auto logged = [](const char* key, const char* of, const char* status, const char* is_counted) {
-    return added("inbox_log", 0, {{"id", key}, {"job_id", of}, {"status", status}, {"counted", is_counted}});
+    return added(
+        "inbox_log", 0,
+        {{"id", key}, {"job_group_id", "1"}, {"job_id", of}, {"status", status}, {"counted", is_counted}});
   };
   const auto open_rows = [&](RowChanges rows) {
     std::string keys;
@@ -93,6 +95,11 @@ TEST_CASE_METHOD(Unlisted, "in a log of a job's states, only the latest row can 
   state.learn_finished(kOne, finished);
   CHECK(state.encoded_rows_of(kOne, finished, 1).empty());
   CHECK(state.is_side_row(finished.back(), {}));
+  CHECK(open_rows({first, logged("9", "1", "running", "t")}) == "9 ");
+  CHECK(open_rows(finished).empty());
+  // Rows whose state changes in place are separate steps.
+  state.learn_step(kOne, linked({logged("1", "1", "running", "f")}));
+  CHECK(open_rows({logged("1", "1", "running", "f"), logged("2", "1", "done", "f")}) == "1 ");
 }
 
 TEST_CASE_METHOD(Unlisted, "a job whose row never changes is finished by the rows that refer to it") {

@@ -8,6 +8,17 @@
 #include "try/core/values.hpp"
 
 namespace ackboard::trial {
+namespace {
+
+// Whether this is a later version of the first row, in another state.
+bool is_in_later_state(const RowChange& row, const Values& first, const std::string& key) {
+  return first.contains(key) && cell_or_empty(row.after, key) == first.at(key) &&
+         std::ranges::any_of(first, [&](const auto& cell) {
+           return names_state(cell.first) && cell_or_empty(row.after, cell.first) != cell.second;
+         });
+}
+
+}  // namespace
 
 void QueueState::learn_enqueued(JobId job, const RowChanges& written) {
   first_job_ = job;
@@ -90,6 +101,8 @@ void QueueState::learn_step(JobId job, const RowChanges& rows) {
     learn_result(row);
     Home& home = homes_.try_emplace(row.place, Home{row.after.copy()}).first->second;
     home.unfinished.insert(marks_of(row));
+    if (job == first_job_ && is_in_later_state(row, home.first, single_key_of(row.place, stores_)))
+      home.updates_state = true;
     if (home.enqueued > 0 || (may_be_next_queue(row.place) && !has_payment_in_key(row)))
       learn_side_places(row, rows);
     if (job == first_job_ && home.enqueued == 1 && row.after.copy() != home.first) home.is_touched = true;
@@ -117,7 +130,7 @@ void QueueState::learn_finished(JobId job, const RowChanges& rows) {
     for (const RowChange& row : rows) {
       if (!is_new_row_of(row, job) || row.place != place) continue;
       home.is_emptied = false;
-      home.finished.insert(marks_of(row));
+      if (!is_earlier_state(row, rows)) home.finished.insert(marks_of(row));
       if (home.enqueued == 1 && !home.is_touched) learn_cursor(row, rows);
     }
   }

@@ -43,7 +43,8 @@ int strength_of_link(const RowLink& link, const RowChange& row, const StoreCatal
   if (!from_job && !from_row) return 0;
   if (row.after.at(link.column).size() >= kShortestRandomId) return 4;
   const bool is_beside = name_space_of(link.place.name) == name_space_of(link.job_place.name);
-  const bool names_job = is_beside && has_word(link.column, " job task ") && has_word(link.column, " id ");
+  const bool names_job =
+      is_beside && has_state_column(row) && refers_to_table(link.column, {link.job_place.store, "job_task"});
   if (from_job && (names_job || refers_to_table(link.column, link.job_place))) return 3;
   if (from_row && refers_to_table(link.job_column, link.place)) return 2;
   const bool is_same_id = link.column == link.job_column && has_word(link.column, " id uuid ") &&

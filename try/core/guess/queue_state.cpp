@@ -141,6 +141,8 @@ std::optional<EntryStatus> QueueState::status_elsewhere(const RowChange& row, co
 bool QueueState::is_earlier_state(const RowChange& row, const RowChanges& all) const {
   const auto link = std::ranges::find(links_, row.place, &RowLink::place);
   if (link == links_.end() || !has_unfinished_state(row)) return false;
+  const auto home = homes_.find(row.place);
+  if (home == homes_.end() || home->second.enqueued != 1 || home->second.updates_state) return false;
   const std::string key = single_key_of(row.place, stores_);
   const auto number_of = [&](const RowChange& each) { return amount_in(cell_or_empty(each.after, key)); };
   return number_of(row) && std::ranges::any_of(all, [&](const RowChange& each) {

@@ -82,9 +82,10 @@ class QueueState {
     std::size_t enqueued = 0;    // the rows that --enqueue adds for each payment
     std::set<Marks> finished{};  // how each row of a finished job differs from the first
     std::set<Marks> unfinished{};
-    bool is_emptied = false;  // a finished job has no row here
-    bool is_touched = false;  // the consumer changes the rows of the first payment
-    bool is_encoded = false;  // --enqueue names the payment only in an encoding such as Base64
+    bool is_emptied = false;     // a finished job has no row here
+    bool is_touched = false;     // the consumer changes the rows of the first payment
+    bool updates_state = false;  // the consumer changes the state of the first row, so this is no log
+    bool is_encoded = false;     // --enqueue names the payment only in an encoding such as Base64
   };
   // A shared row with the key of the last finished job, as a reader of a log keeps it.
   struct Cursor {
