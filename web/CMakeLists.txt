@@ -68,6 +68,12 @@ if(ackboard_has_player)
   target_link_libraries(player PRIVATE ackboard_player_views)
   target_link_options(player PRIVATE -sFILESYSTEM=0 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
                                      -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
+  # One more round on the finished file makes the download a few kilobytes smaller.
+  find_program(WASM_OPT wasm-opt HINTS "${EMSCRIPTEN_ROOT_PATH}/../bin" REQUIRED)
+  add_custom_command(TARGET player POST_BUILD
+                     COMMAND "${WASM_OPT}" --enable-bulk-memory --enable-sign-ext --enable-mutable-globals
+                             --enable-nontrapping-float-to-int -Oz
+                             "$<TARGET_FILE_DIR:player>/player.wasm" -o "$<TARGET_FILE_DIR:player>/player.wasm")
   # Current Emscripten leaves out the functions that EM_JS calls, unless they are listed.
   file(WRITE "${PROJECT_BINARY_DIR}/js-functions.json" [=[["$stringToNewUTF8"]]=])
   target_link_options(player PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,UTF8ToString
