@@ -1,0 +1,23 @@
+// Starts a new process for each execution, as cron does.
+#pragma once
+
+#include "try/sources/cron/executor.hpp"
+
+namespace ackboard::trial {
+
+class ProcessExecutor : public Executor {
+ public:
+  using Executor::Executor;
+
+  Task<bool> start_once(Run& run, Job& job) override;
+  bool begin(Run& run, Job& job) override;
+  Task<bool> until_end(Run& run) override;
+  Task<Execution> finish(Run& run, bool has_ended) override;
+  Task<Execution> overlap(Run& run, Job& job) override;
+  Task<> delay_next(Run& run, Millis time) override { co_await waiter.idle_for(run, time); }
+
+ private:
+  ConsumerPointer process_;
+};
+
+}  // namespace ackboard::trial
