@@ -172,10 +172,9 @@ void Sleepers::find_threads() {
 }
 
 // Only a thread that has run can have started another one, and then the machine's last ID has changed. That
-// ID is read first, so that a start during the look changes it again.
+// ID is read last, because a thread may start another one and fall asleep during the look.
 bool Sleepers::look(bool is_thorough) {
   constexpr std::size_t kStateReach = 48;  // the ID, and the name in parentheses
-  const std::string load = load_.read(), last_id = load.substr(load.rfind(' ') + 1);
   bool is_still = !threads_.empty();
   busy_ = 0;
   offset_when_still_.reset();
@@ -200,7 +199,10 @@ bool Sleepers::look(bool is_thorough) {
     if (state != 'T') thread.is_signaled_while_stopped = false;
     is_still = false;
   }
-  if (!is_still && std::exchange(last_id_, last_id) != last_id) find_threads();
+  if (!is_still) {
+    const std::string load = load_.read(), last_id = load.substr(load.rfind(' ') + 1);
+    if (std::exchange(last_id_, last_id) != last_id) find_threads();
+  }
   if (is_still && is_thorough) offset_when_still_ = skipped_time;
   return is_still;
 }
