@@ -101,7 +101,8 @@ class Locks(Trials):
 
     def test_a_daily_job_needs_a_setup_that_begins_a_new_day(self):
         self.assertIn("once a day", self.trial(2, "daily"))
-        self.assertIn("earlier payments", self.trial(2, "daily", reset="delete from locks;"))
+        self.assertIn("earlier payments", self.trial(1, "daily", reset="delete from locks;"))
+        self.assertEqual(self.faults("twice"), {"second run after the exit"})
         self.assertIn("--setup changes the earlier payment", self.trial(0, "daily", "--quick", reset=NEW_DAY))
 
     def test_the_work_of_the_next_day_is_no_recovery(self):

@@ -84,10 +84,10 @@ Task<> CronSource::send(Run& run, const Wave& wave) {
     }
   }
   if (has_passed_second_run && repeats_first_payment(history, run))
-    loop.fail(TrialEnd::guest_failed,
-              "even without a fault, the run for payment 2 repeated the work for payment 1. If your job "
-              "rightly does so in each period, as with daily interest, let --setup also delete the "
-              "earlier payments. Otherwise, make the job select only the work that is due.");
+    traits.notes.emplace(
+        "Even without a fault, the run for payment 2 repeated the work for payment 1. If your job "
+        "rightly does so in each period, as with daily interest, let --setup also delete the "
+        "earlier payments. Otherwise, make the job select only the work that is due.");
 }
 
 const SourceKind Cron::kKind{
