@@ -135,6 +135,8 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
     ackboard_script_test("known failures: ${part}" long try/baselines.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   ackboard_script_test("scheduled jobs: Runs" extended-try try/cron.py $<TARGET_FILE:ackboard> Runs)
+  ackboard_script_test("scheduled jobs: a timer inside the application" extended-try try/known_trials.py $<TARGET_FILE:ackboard>
+                       "timer_*" "apscheduler_reminder*" "set_interval:*")
   ackboard_script_test("scheduled jobs: Locks and Effects" long try/cron.py $<TARGET_FILE:ackboard> Locks Effects)
   ackboard_script_test("sequences: BuiltIn" extended-try try/sequences.py $<TARGET_FILE:ackboard> BuiltIn)
   ackboard_script_test("sequences: Rules" long try/sequences.py $<TARGET_FILE:ackboard> Rules)

@@ -115,7 +115,9 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
      "An older event of Stripe or Shopify."},
     {"same second late", "Like `late event`, but both events have the same time.",
      "An older event of Stripe or Shopify."},
-    {"second run", "Starts a [scheduled job](try-sources.md#scheduled-jobs) again after it has finished.",
+    {"second run",
+     "Starts a [scheduled job](try-sources.md#scheduled-jobs) again after it has finished. If it has its own "
+     "timer, a second instance ticks.",
      "`--cron`."},
     {"backlog", "Makes two payments due in one run.", "`--cron`."},
     {"kill in a backlog", "Kills such a run.", "`--cron`."},

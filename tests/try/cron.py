@@ -53,6 +53,16 @@ class Runs(Trials):
         self.run_try(0, "--cron", "--jobs", "1", "--setup", f'sqlite3 shop.db "{DUE}"', *CRASH, "--", "sh", "-c", job)
         self.assertIn("--setup", self.run_try(2, "--cron", "--setup", "false {id}", "--", "sh", "-c", job))
 
+    def test_only_time_tells_a_sleeping_run_from_a_timer(self):
+        self.new_folder()
+        subprocess.run(["sqlite3", self.folder / "shop.db", SCHEMA], check=True)
+        options = ("--cron", "--every", "1h", "--jobs", "1", "--setup", f'sqlite3 shop.db "{DUE}"', *CRASH)
+        job = f"{sys.executable} -S {GUESTS}/billing_run.py claims"
+        self.assertNotIn("own timer", self.run_try(0, *options, "--", "sh", "-c", f"{job}; sleep 2"))
+        self.assertIn("own timer", self.run_try(0, *options, "--", "sh", "-c", f"while sleep 3600; do {job}; done"))
+        self.assertIn("make it exit", self.run_try(2, *options, "--", "sh", "-c", f"{job}; sleep 999d"))
+        self.assertIn("must skip", self.run_try(2, *options, "--real-time", "--startup", "2s", "--", "sleep", "60"))
+
     def test_bad_input(self):
         self.new_folder()
         self.assertIn("needs --setup", self.run_try(2, "--cron", "--", "true"))

@@ -11,20 +11,20 @@ import sys
 from pathlib import Path
 
 import trials
-from known import arrival_cases, cases, cause_cases, design_cases, follow_on_cases, queue_cases
+from known import arrival_cases, cases, cause_cases, design_cases, follow_on_cases, queue_cases, timer_cases
 from known.cases import REDIS
 from lived_in import LivedIn
 from servers import NotInstalled, program
 
 CASES = (cases.CASES | arrival_cases.CASES | cause_cases.CASES | design_cases.CASES | follow_on_cases.CASES
-         | queue_cases.CASES)
+         | queue_cases.CASES | timer_cases.CASES)
 CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
                     "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis", "store": "redis",
                     "celery": "celery", "defer": "celery", "rabbitmq": "pika",
                     "own_queues.py": "redis", "designs.py": "redis", "two_bugs.py": "redis",
-                    "redis_scripts.py": "redis"}
-PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node"}
+                    "redis_scripts.py": "redis", "apscheduler": "apscheduler"}
+PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node", "interval.cjs": "node"}
 PACKAGES, PACKAGE_OF_WORD = CONSUMERS.parent / "guests/sdk/node_modules", {"last_attempt.cjs": "bullmq"}
 
 

@@ -1,11 +1,13 @@
 // The causes of a failure in a program that finds its own work.
+#include "try/core/judge/scheduled_work.hpp"
 #include "try/diagnosis/symptom.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-// Whether the first run with a fault made no lasting write, and the next one came much later.
-bool has_left_nothing(const TrialRow& row) {
+// Whether the first run with a fault made no lasting write, and the next one came much later. A timer's
+// next run begins with the restart, whenever it ticks.
+bool has_left_nothing(const TrialRow& row, bool has_timer) {
   constexpr std::array kWrites{MomentKind::committed, MomentKind::written, MomentKind::called,
                                MomentKind::unnamed_called};
   const StoryLine* fault = nullptr;
@@ -14,7 +16,8 @@ bool has_left_nothing(const TrialRow& row) {
     if (line.kind == StoryLine::Kind::fault) fault = &line;
     if (!line.moment) continue;
     const bool is_start = line.moment->kind == MomentKind::delivered;
-    if (is_start && fault != nullptr) return !has_written && line.at - fault->at >= std::chrono::minutes(1);
+    if (is_start && fault != nullptr)
+      return !has_written && (has_timer || line.at - fault->at >= std::chrono::minutes(1));
     has_written = !is_start && (has_written || std::ranges::count(kWrites, line.moment->kind) > 0);
   }
   return false;
@@ -27,6 +30,14 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
   if (!source_has(source, SourceProperty::finds_due_work) || seen.row.was_refused ||
       seen.harm == Harm::wrong_charge || seen.harm == Harm::reversed_charge)
     return std::nullopt;
+  const auto tells = [&](const char* line) {
+    return std::ranges::count(seen.row.story, line, &StoryLine::text) > 0;
+  };
+  if (seen.row.harms.contains(Harm::no_recovery) && tells(kOwnTimerLine) && !seen.makes(Move::kill))
+    return Diagnosis{"later_runs_stopped", shown::kDeliveries | shown::kWrites,
+                     "Your consumer keeps running, but its later ticks do no work.",
+                     "Catch each error inside the tick, because it can end the timer. Also after an error, "
+                     "release each flag and lock, and replace a broken connection."};
   if (seen.row.harms.contains(Harm::no_recovery))
     return Diagnosis{
         "later_runs_stopped", shown::kDeliveries | shown::kWrites,
@@ -54,6 +65,12 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
                      "The steps of a run disagree about work that became due between them.",
                      "Select the due rows once, and change only those, by their IDs. Move a cursor to the "
                      "last row that you have read, and not to the present."};
+  if (tells(kSecondInstanceLine) && seen.is_duplicate() && !seen.was_interrupted())
+    return Diagnosis{"second_instance", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
+                     "Each instance of your consumer has its own timer, and both do the same due work.",
+                     "Record that the work is done, and select it under a lock that all instances share. Or "
+                     "claim each row with a conditional UPDATE. If only one instance ever runs, also during "
+                     "a deployment, add --replicas 1."};
   if (seen.has_two_copies() && !seen.was_interrupted())
     return Diagnosis{
         "overlapping_runs", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
@@ -73,7 +90,7 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
                          : "Record each mail before any other call or mail."};
   // The work was done, with other values.
   if (seen.harm == Harm::wrong_state && seen.row.harms.contains(Harm::wrong_charge)) return std::nullopt;
-  if (has_left_nothing(seen.row))
+  if (has_left_nothing(seen.row, tells(kOwnTimerLine)))
     return Diagnosis{"no_longer_due", shown::kDeliveries | shown::kWrites,
                      "Later runs no longer select the work, although the interrupted run committed nothing.",
                      catch_up};

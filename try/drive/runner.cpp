@@ -46,6 +46,8 @@ class Runner {
     waiter_.may_have_slow_relay = known_.may_have_slow_relay && !options.probes;
     supervisor_.may_lack_tables = known_.may_lack_tables;
     supervisor_.may_have_old_work = known_.may_have_old_work;
+    waiter_.skipper.may_have_own_timer = known_.may_have_own_timer;
+    waiter_.skipper.own_timer = known_.own_timer;
     history_.traits.rejects_usual_alone = known_.rejects_usual_alone;
     history_.traits.optional_messages = optional_messages(options);
     history_.has_contract = !options.setting("contract").empty();
@@ -128,6 +130,8 @@ class Runner {
     known.may_have_slow_relay = waiter_.may_have_slow_relay;
     known.may_lack_tables = supervisor_.may_lack_tables;
     known.may_have_old_work = supervisor_.may_have_old_work;
+    known.may_have_own_timer = waiter_.skipper.may_have_own_timer;
+    known.own_timer = waiter_.skipper.own_timer;
     return known;
   }
   [[nodiscard]] std::string need_for_real_time() const {

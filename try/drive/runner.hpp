@@ -17,6 +17,8 @@ struct Foreknowledge {
   LeftWorkWait left_work_wait = LeftWorkWait::slow_sweeper;
   bool may_lack_tables = true;
   bool may_have_old_work = true;
+  bool may_have_own_timer = true;
+  std::optional<OwnTimer> own_timer;
   bool rejects_usual_alone = false;
   bool separates_api_objects = false;
 

@@ -107,11 +107,20 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
 Skipper::Skipper(const TrialContext& context, Supervisor& supervisor)
     : TrialContext(context), supervisor_(supervisor) {
   if (source_has(options, SourceProperty::finds_due_work)) horizon_ = Timeouts::kCronHorizon;
-  periods_ = 3 * period_option(options).time.value_or(Millis(0));
+  period_ = period_option(options).time.value_or(Millis(0));
   const TimeOption given = horizon_option(options);
   if (!given.error.empty()) loop.refuse(given.error);
   horizon_ = std::max(given.time.value_or(horizon_), options.wait);
   if (options.means_to_skip) traits.lost_clock = obstacle_;
+}
+
+// A consumer with its own timer does real work in each period, so the default covers only so many of them.
+Millis Skipper::horizon() const {
+  constexpr int kLeastPeriods = 3, kMostTicks = 60;
+  const Millis usual = own_timer && !horizon_option(options).time
+                           ? std::min(horizon_, std::max(kMostTicks * period_, options.wait))
+                           : horizon_;
+  return traits.has_recurring_work ? usual : std::max(usual, kLeastPeriods * period_);
 }
 
 bool Skipper::is_on() {
@@ -199,6 +208,22 @@ void Skipper::note_failed_skip(Run& run, Elapsed time) {
   run.lost_clock = reason;
 }
 
+// A scheduler may drop a tick that comes a second late, so no step passes a deadline that has outlasted the
+// step before. A wait that is renewed at each step is only a poll.
+Elapsed Skipper::step_between_ticks(const std::set<Elapsed>& deadlines, Elapsed usual) {
+  const std::set<Elapsed> earlier = std::exchange(last_deadlines_, deadlines);
+  const Elapsed now = trial_now();
+  const auto kept =
+      std::ranges::find_if(deadlines, [&](Elapsed each) { return each > now && earlier.contains(each); });
+  if (kept == deadlines.end() || *kept - now > usual) return usual;
+  // The end of a long wait may begin a tick, whose own sleeps must not be stretched. While the time of the
+  // ticks is unknown, that goes for any wait that is longer than a runtime's housekeeping.
+  const Elapsed tenth = Elapsed(period_) / 10, housekeeping = std::chrono::seconds(65);
+  if (*kept - last_event_at_ > (may_have_own_timer ? std::min(tenth, housekeeping) : tenth))
+    last_event_at_ = *kept;
+  return *kept - now;
+}
+
 void Skipper::advance(Run& run, Elapsed step) {
   if (clock_ == nullptr) throw std::logic_error("time was skipped after the change to real time");
   if (is_held(run)) throw std::logic_error("time was skipped during a paused request or a restart");
@@ -230,7 +255,8 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
   }
   // The caller looks at the stores between two calls, and must not see the end of the work much too late.
   const Elapsed end =
-      trial_now() + std::min(most, std::max<Elapsed>(pause, (trial_now() - last_event_at_) / 2));
+      trial_now() +
+      (own_timer ? most : std::min(most, std::max<Elapsed>(pause, (trial_now() - last_event_at_) / 2)));
   const Elapsed real_start = loop.now(), real_end = real_start + 2 * pause, before = skipped_time;
   const std::function<bool()> must_stop = [&] {
     return loop.now() >= real_end || trial_now() >= end || run.progress() != event.second || is_held(run) ||
@@ -251,9 +277,11 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
     }
     const Elapsed silence = trial_now() - last_event_at_;
     const Elapsed longest = silence < long_steps ? kLongestKnownSkip : kLongestSkip;
-    const Elapsed step =
-        std::min(step_to(waits.first_deadline, is_alone_ ? silence / 5 : std::min(silence / 20, longest)),
-                 end - trial_now());
+    const Elapsed overshoot = own_timer   ? std::min(silence, Elapsed(period_) / 10)
+                              : is_alone_ ? silence / 5
+                                          : std::min(silence / 20, longest);
+    Elapsed step = std::min(step_to(waits.first_deadline, overshoot), end - trial_now());
+    if (own_timer) step = step_between_ticks(waits.deadlines, step);
     busy_process_ = waits.blocked;
     if (waits.blocked != 0 || step <= Elapsed(0)) {
       co_await loop.changed(Timeouts::kExitPoll);

@@ -16,6 +16,13 @@ std::string obstacle_to_skipping(const TrialOptions& options);
 // Whether the trial has a server or a scheduled job. Without the clock, such a trial cannot rule out a lease.
 bool relies_on_clock(const TrialOptions& options);
 
+// The timer of a scheduler inside the consumer, as one process has shown it. Times are on the trial's clock.
+struct OwnTimer {
+  Elapsed launched_at{0}, ticked_at{0};
+
+  friend bool operator==(const OwnTimer&, const OwnTimer&) = default;
+};
+
 class Skipper : private TrialContext {
  public:
   Skipper(const TrialContext& context, Supervisor& supervisor);
@@ -45,9 +52,7 @@ class Skipper : private TrialContext {
   // Empty if time is skipped, or if the user has asked for real time.
   [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
   [[nodiscard]] bool must_restart() const { return must_restart_; }
-  [[nodiscard]] Millis horizon() const {
-    return traits.has_recurring_work ? horizon_ : std::max(horizon_, periods_);
-  }
+  [[nodiscard]] Millis horizon() const;
   // The real time since then, or since the clock's last step if that is later.
   [[nodiscard]] Millis unskipped_since(Elapsed time) const {
     return loop.since(std::max(time, last_step_at_));
@@ -63,6 +68,9 @@ class Skipper : private TrialContext {
   std::function<void()> on_step;
   bool has_verdict = false;    // a failure is confirmed, so later runs need not wait until the horizon
   Millis longest_recovery{0};  // on the trial's clock
+  // The trial begins again when either of these changes.
+  bool may_have_own_timer = true;
+  std::optional<OwnTimer> own_timer;
 
  private:
   [[nodiscard]] bool is_between_scheduled_runs() const;
@@ -70,6 +78,7 @@ class Skipper : private TrialContext {
   Task<bool> until_still(Sleepers& sleepers, const std::function<bool()>& must_stop);
   bool awaits_stateless_server(const std::vector<pid_t>& groups);
   void note_failed_skip(Run& run, Elapsed time);
+  Elapsed step_between_ticks(const std::set<Elapsed>& deadlines, Elapsed usual);
   void advance(Run& run, Elapsed step);
   Task<> wake_all(Sleepers& sleepers);
 
@@ -85,7 +94,8 @@ class Skipper : private TrialContext {
   int holds_ = 0;
   Elapsed last_step_at_{0};
   Millis horizon_ = Timeouts::kHorizon;
-  Millis periods_{0};                                 // three times --every
+  Millis period_{0};                                  // --every
+  std::set<Elapsed> last_deadlines_;                  // of the consumer, before the last step
   std::pair<std::size_t, std::size_t> last_event_{};  // a run and its progress
   Elapsed last_event_at_{0};                          // on the trial's clock
 };

@@ -7,7 +7,8 @@
 namespace ackboard::trial {
 
 bool is_for_old_row(const History& history, const Run& run) {
-  return history.traits.further.has_period && history.traits.charges_name_jobs && run.skipped > Elapsed(0);
+  return history.traits.further.has_period && history.traits.charges_name_jobs && run.skipped > Elapsed(0) &&
+         run.index >= history.fault_free_runs;
 }
 
 bool has_own_effect(const History& history, const Job& job) {

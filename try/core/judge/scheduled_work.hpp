@@ -5,10 +5,14 @@
 
 namespace ackboard::trial {
 
+// The lines of a story that show a scheduler inside the consumer, and a tick of its second instance.
+inline constexpr const char *kOwnTimerLine =
+                                "Your consumer keeps running, and its own timer starts each run.",
+                            *kSecondInstanceLine = "A second instance of your consumer has the same timer.";
+
 // Whether the first payment becomes due in a period in which the job does not run.
-inline bool misses_a_run(const Run& run) {
-  return run.starts_with(FaultAction::missed_run);
-}  // Whether the job runs in further periods after it has finished the first payment.
+inline bool misses_a_run(const Run& run) { return run.starts_with(FaultAction::missed_run); }
+// Whether the job runs in further periods after it has finished the first payment.
 inline bool has_more_runs(const Run& run) { return run.starts_with(FaultAction::more_runs); }
 
 // Whether a request or mail that names no payment is for a row from before the trial, which a skipped period

@@ -322,7 +322,10 @@ Sleepers::Waits Sleepers::waits() {
       waits.obstacle = std::move(obstacle);
     const ThreadTimers* const timers = timers_of(id);
     const auto add = [&](const SharedTimer& timer) {
-      if (timer.deadline != 0) waits.first_deadline = std::min(waits.first_deadline, Elapsed(timer.deadline));
+      const Elapsed deadline(timer.deadline);
+      if (deadline == Elapsed(0)) return;
+      waits.first_deadline = std::min(waits.first_deadline, deadline);
+      waits.deadlines.insert(deadline);
     };
     if (timers != nullptr) add(timers->alarm);
     if (process.side == Side::consumers && (timers == nullptr || timers->wait.deadline == 0)) {

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 
 #include "try/process/clock/shared_clock.hpp"
 #include "try/process/proc_file.hpp"
@@ -32,6 +33,7 @@ class Sleepers {
   // What the threads wait for. Call this right after are_still() has returned true.
   struct Waits {
     Elapsed first_deadline = Elapsed::max();  // on the trial's clock; a server's housekeeping does not count
+    std::set<Elapsed> deadlines;              // all those that the threads have published
     pid_t blocked = 0;     // a process with a thread that waits for something else than time or input
     std::string obstacle;  // why time cannot be skipped for this consumer
   };

@@ -222,7 +222,7 @@ class MailSink : public Service, private ServiceContext {
   // The fault-free run delays the confirmation. A step in that time shows that the consumer does not wait for
   // its mail. After the acknowledgment, only the first payment is watched long enough for that.
   Task<> reveal_parallel_work(Job& job) {
-    if (job.run != 0 || (job.number > 1 && job.is_settled)) co_return;
+    if (job.run != 0 || recorder.is_closed(job.id) || (job.number > 1 && job.is_settled)) co_return;
     co_await loop.sleep(Timeouts::kBlocked);
     job.last_seen_at = loop.now();  // the delay is no step of the consumer
   }

@@ -6,6 +6,7 @@
 #include "try/core/judge/scheduled_work.hpp"
 #include "try/sources/cron/cron_source.hpp"
 #include "try/sources/cron/process_executor.hpp"
+#include "try/sources/cron/timer_executor.hpp"
 
 namespace ackboard::trial {
 
@@ -44,10 +45,17 @@ CronSource::CronSource(const SourceContext& context)
   if (options.replicas == 1) traits.gaps.emplace("overlapping runs (remove --replicas 1)");
 }
 
+Task<> CronSource::start() {
+  if (has_timer()) executor_ = std::make_unique<TimerExecutor>(static_cast<SourceContext&>(*this));
+  co_return;
+}
+
 // The program may rightly return to a finished payment when days have been skipped for another one.
 Task<> CronSource::open(Run& run) {
   run.awaits_rows = true;
   given_up_ = 0;
+  co_await executor_->prepare(run);
+  if (has_timer()) co_await supervisor.start_totals(run);  // the ticks so far were for no payment
   began_at_ = trial_unix_time();
   if (run.index <= history.fault_free_runs) co_return;
   const Run& before = history.runs[run.index - 1];
@@ -65,6 +73,7 @@ Task<> CronSource::send(Run& run, const Wave& wave) {
   const std::vector<std::vector<Message>> groups = groups_of(wave);
   for (const std::vector<Message>& group : groups) {
     if (!loop.is_ok() || run.is_stuck) break;
+    co_await executor_->prepare(run);
     due_ = jobs_of(run, group);
     for (Job* const job : due_) {
       if (std::exchange(job->is_withheld, false)) co_await make_due(run, *job);
@@ -79,6 +88,8 @@ Task<> CronSource::send(Run& run, const Wave& wave) {
       co_await close_first_payment(run);
     } else if (run.idle_time > Millis(0) && traits.further.has_period && !on_time_) {
       co_await learn_from_periods(run);
+    } else if (has_timer() && traits.has_recurring_work) {
+      co_await execute_recurring_tick(run);
     } else {
       co_await execute_until_done(run);
     }

@@ -13,6 +13,7 @@ class CronSource : public Source, private SourceContext {
  public:
   explicit CronSource(const SourceContext& context);
 
+  Task<> start() override;
   void attach(const ConsumerPointer& /*consumer*/) override {}
   Task<> open(Run& run) override;
   Task<> send(Run& run, const Wave& wave) override;
@@ -24,6 +25,8 @@ class CronSource : public Source, private SourceContext {
   static constexpr Millis kShortestInterval{60'000};
   static constexpr std::size_t kMostStepsOfOnePayment = 500;
   static constexpr int kLaterPeriods = 3;
+
+  [[nodiscard]] bool has_timer() const { return waiter.skipper.own_timer.has_value(); }
 
   // due_work.cpp
   Task<> set_up(Run& run, const Job& job);
@@ -38,16 +41,17 @@ class CronSource : public Source, private SourceContext {
   [[nodiscard]] bool may_meet_old_work(const Run& run) const;
   Task<bool> until_old_work_ends(Run& run);
   Task<> finish_old_work(Run& run);
+  [[nodiscard]] std::string advice_on_endless_run() const;
   Task<> learn_from_execution(Run& run);
 
   // periods.cpp
   bool keeps_period();
-  Task<> skip_period(Run& run);
   Task<int> execute_in_periods(Run& run, int periods);
   Task<> learn_from_periods(Run& run);
   Task<> miss_execution(Run& run);
   [[nodiscard]] bool has_unrecorded_charge(const Run& run) const;
   Task<> retry_charge_next_period(Run& run);
+  Task<> execute_recurring_tick(Run& run);
   Task<> close_first_payment(Run& run);
   Task<> leave_unjudged(Run& run);
 

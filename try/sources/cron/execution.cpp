@@ -13,7 +13,8 @@ Task<> CronSource::report(MomentKind point, Job& job, std::string detail) {
 }
 
 Task<Execution> CronSource::execute(Run& run) {
-  const bool may_meet_others = traits.further.has_period && run.skipped > Elapsed(0);
+  const bool may_meet_others =
+      traits.further.has_period && run.skipped > Elapsed(0) && run.index >= history.fault_free_runs;
   Snapshot before;
   if (may_meet_others) before = co_await supervisor.stores.read();
   run.last_delivered = due_.front()->number;
@@ -27,10 +28,11 @@ Task<Execution> CronSource::execute(Run& run) {
   bool has_ended = co_await executor_->until_end(run);
   if (!has_ended && may_meet_old_work(run)) has_ended = co_await until_old_work_ends(run);
   const Execution execution = co_await executor_->finish(run, has_ended);
+  const std::string exit = execution.exit.empty() ? "" : " with " + execution.exit;
   for (Job* const job : due_) {
     job->is_out = false;
     job->is_settled = true;
-    co_await report(MomentKind::acknowledged, *job, " with " + execution.exit);
+    co_await report(MomentKind::acknowledged, *job, exit);
     co_await report(MomentKind::settled, *job, "");
     job->settled_at = job->last_seen_at;
   }

@@ -1,6 +1,7 @@
 // How one execution of a scheduled job comes about. Messages call an execution a run.
 #pragma once
 
+#include "try/live/option_values.hpp"
 #include "try/live/source.hpp"
 
 namespace ackboard::trial {
@@ -19,6 +20,8 @@ class Executor : protected SourceContext {
   explicit Executor(const SourceContext& context) : SourceContext(context) {}
   virtual ~Executor() = default;
 
+  // Returns when a payment can be made due for the next execution.
+  virtual Task<> prepare(Run& /*run*/) { co_return; }
   // Lets the program create its tables, and ends it. Returns false if it cannot be started.
   virtual Task<bool> start_once(Run& run, Job& job) = 0;
   // An execution consists of these three calls. `job` is the first due payment. until_end() returns false
@@ -30,6 +33,11 @@ class Executor : protected SourceContext {
   virtual Task<Execution> overlap(Run& run, Job& job) = 0;
   // Lets the next execution come this much later.
   virtual Task<> delay_next(Run& run, Millis time) = 0;
+  // Lets the next execution come in the next period, or leaves out the one of this period.
+  virtual Task<> skip_period(Run& run) = 0;
+  virtual Task<> miss_period(Run& run) { return skip_period(run); }
+  // Whether the next execution is that of a second instance, in the same period as the last one.
+  [[nodiscard]] virtual bool awaits_second_instance() const { return false; }
 
   Millis longest{0};  // the real time of an execution without faults
 
@@ -38,6 +46,13 @@ class Executor : protected SourceContext {
   ConsumerPointer launch_program(Run& run, Job& job);
   // Returns when a second process has exited, is idle, or polls for the paused job's lock.
   Task<> until_copy_rests(ConsumerPointer other, const Job& job);
+  // Skips idle time until `end` on the trial's clock, or until `is_done`. Returns false if it cannot.
+  Task<bool> pass_until(Run& run, Elapsed end, const Condition& is_done = kNever);
+  // Like pass_until(), but only until the process has taken steps and rests again. Returns the time of the
+  // first one.
+  Task<std::optional<Elapsed>> until_steps(ConsumerPointer process, Elapsed end);
+
+  const Millis period_ = period_option(options).time.value_or(Millis(0));
 };
 
 }  // namespace ackboard::trial

@@ -61,6 +61,16 @@ Task<> CronSource::finish_old_work(Run& run) {
   loop.fail(TrialEnd::interrupted);
 }
 
+std::string CronSource::advice_on_endless_run() const {
+  if (period_ == Millis(0)) return "If it has its own timer, add that timer's period, as in --every 5min";
+  const std::string& obstacle = waiter.skipper.obstacle();
+  return "If it has its own timer, Ackboard must skip the time between its ticks, but " +
+         (waiter.skipper.is_on() ? "it did not stay idle"
+          : obstacle.empty()     ? "--real-time forbids that"
+                                 : obstacle) +
+         ". Otherwise give --cron the command for one run";
+}
+
 // What one execution does is the standard. The payment is then closed, so that a program which repeats its
 // work in every execution fails at a fault, and does not spoil the standard.
 Task<> CronSource::learn_from_execution(Run& run) {
@@ -73,16 +83,23 @@ Task<> CronSource::learn_from_execution(Run& run) {
                                                           recovery_text(executor_->longest) +
                                                           ". Seed fewer due rows, or raise --startup");
   if (!execution.has_ended)
-    co_return referee.stop(RunEnd::progress_deadline,
-                           "it did not exit within " + recovery_text(supervisor.start_limit) +
-                               " (--startup). Give --cron the command for one run, not its scheduler");
+    co_return referee.stop(RunEnd::progress_deadline, "it did not exit within " +
+                                                          recovery_text(supervisor.start_limit) +
+                                                          " (--startup). " + advice_on_endless_run());
   if (execution.has_failed) co_return referee.stop(RunEnd::exit_limit, "it ended with " + execution.exit);
   const Job& job = *due_.front();
   if (run.is_baseline() && job.number == 1) co_await finish_old_work(run);
   if (!loop.is_ok()) co_return;
   const bool has_nothing =
       !has_own_effect(history, job) && !has_effect(options, history, job) && run.totals.empty();
-  if (has_nothing || is_passed_over(history, job))
+  const bool is_undone = has_nothing || is_passed_over(history, job);
+  if (is_undone && has_timer())
+    co_return referee.stop(
+        RunEnd::incomplete,
+        "it kept running, and did nothing for " + job.name() + " within " + recovery_text(period_) +
+            ". Check that --every is the period of its timer, and that --setup makes the payment due for a "
+            "tick that comes up to a minute later. If the command is for one run, make it exit");
+  if (is_undone)
     co_return referee.stop(RunEnd::incomplete,
                            "its run did nothing for " + job.name() +
                                ". Check that --setup makes the payment due, and that "

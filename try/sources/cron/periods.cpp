@@ -2,7 +2,6 @@
 #include "try/core/compare/runs.hpp"
 #include "try/core/judge/end_state.hpp"
 #include "try/core/judge/findings.hpp"
-#include "try/core/judge/recovery.hpp"
 #include "try/core/judge/scheduled_work.hpp"
 #include "try/sources/cron/cron_source.hpp"
 
@@ -18,18 +17,13 @@ bool CronSource::keeps_period() {
   return false;
 }
 
-Task<> CronSource::skip_period(Run& run) {
-  recorder.trace(run, "The next run comes " + recovery_text(period_) + " later.");
-  co_await executor_->delay_next(run, period_);
-}
-
 // Returns in how many of these periods the first payment got a mail, a request or a row.
 Task<int> CronSource::execute_in_periods(Run& run, int periods) {
   int busy_periods = 0;
   co_await supervisor.stores.update();
   for (; periods > 0 && loop.is_ok(); --periods) {
     const std::size_t before = additions_of(run);
-    co_await skip_period(run);
+    co_await executor_->skip_period(run);
     co_await execute(run);
     co_await supervisor.stores.update();
     if (additions_of(run) > before) ++busy_periods;
@@ -54,7 +48,7 @@ Task<> CronSource::learn_from_periods(Run& run) {
 // The payment must end as it does after the same periods without a missed run.
 Task<> CronSource::miss_execution(Run& run) {
   const bool recurs = traits.has_recurring_work && !traits.further.repeats_later;
-  co_await skip_period(run);
+  co_await executor_->miss_period(run);
   if (recurs) co_await execute(run);
   if (recurs && repeats_mail_at_once(history, run.jobs.front())) co_return co_await close_first_payment(run);
   const bool has_recurred = recurs && !is_passed_over(history, run.jobs.front());
@@ -80,13 +74,31 @@ bool CronSource::has_unrecorded_charge(const Run& run) const {
 
 // A second charge is surely a duplicate only if the stores show the work of one period.
 Task<> CronSource::retry_charge_next_period(Run& run) {
-  co_await skip_period(run);
+  co_await executor_->skip_period(run);
   co_await execute(run);
   if (!judge_end_state(history, run).differences.empty()) {
     run.gap = "a kill after the charge (the next period's work hides its result; remove --every)";
     co_return co_await leave_unjudged(run);
   }
   co_await close_first_payment(run);
+}
+
+// Each tick adds to recurring work, so a payment is judged after one. That leaves no tick for a recovery.
+Task<> CronSource::execute_recurring_tick(Run& run) {
+  const std::size_t hits = run.hits;
+  const bool is_second_run = due_.front()->attempts > 0;
+  co_await execute(run);
+  if (run.hits > hits && !std::ranges::all_of(run.faults, makes_copy, &TrialFault::action)) {
+    run.gap =
+        "a fault within a tick (the next period's work hides its result; let --setup create work that is due "
+        "only once)";
+    assume_untested_is_safe(run.gap, traits.assumptions);
+    co_return co_await leave_unjudged(run);
+  }
+  if (!is_second_run && unfinished_work(history, run, false) > 0) co_await execute_until_done(run);
+  if (executor_->awaits_second_instance()) co_return;
+  co_await supervisor.stores.keep_changes();
+  for (const Job* const job : due_) recorder.close(*job);
 }
 
 // What later executions do for it does not count.

@@ -1,10 +1,20 @@
 #include "try/sources/cron/process_executor.hpp"
 
+#include "try/core/judge/recovery.hpp"
+#include "try/core/judge/scheduled_work.hpp"
+#include "try/core/net/trial_time.hpp"
+
 namespace ackboard::trial {
 
+// Without a due payment, a program that keeps running would not show when it ticks.
 Task<bool> ProcessExecutor::start_once(Run& run, Job& job) {
-  if (!launch_program(run, job)) co_return false;
-  co_await until_end(run);
+  if (!begin(run, job)) co_return false;
+  if (may_have_timer(run)) {
+    const Condition has_exited = [this] { return process_->is_dead; };
+    co_await pass_until(run, trial_now() + supervisor.start_limit, has_exited);
+  } else {
+    co_await until_all_exit(run);
+  }
   co_await waiter.retire_all();
   co_return true;
 }
@@ -15,8 +25,53 @@ bool ProcessExecutor::begin(Run& run, Job& job) {
   return process_ != nullptr;
 }
 
-// An execution that takes longer than usual may be sleeping before a retry.
+bool ProcessExecutor::may_have_timer(const Run& run) const {
+  return period_ > Millis(0) && run.is_baseline() && waiter.skipper.may_have_own_timer &&
+         waiter.skipper.is_on();
+}
+
+// A program that rests either sleeps within its run, or waits for its next tick. Only time tells which, and
+// the trial then begins again. The tick is the burst of steps that does the work, or else the first one.
+Task<> ProcessExecutor::look_for_timer(Run& run) {
+  const Job& job = run.jobs.front();
+  const Elapsed launch = trial_now() - (loop.now() - process_->start.launched_at);
+  const Elapsed end = trial_now() + std::max(2 * period_, supervisor.start_limit);
+  std::optional<OwnTimer>& timer = waiter.skipper.own_timer;
+  timer.emplace();  // the clock must keep the deadlines already
+  co_await supervisor.count_effects(true);
+  std::optional<Elapsed> tick;
+  if (has_own_effect(history, job)) tick = launch;
+  while (!has_own_effect(history, job) && trial_now() < end) {
+    const std::optional<Elapsed> steps = co_await until_steps(process_, end);
+    if (!steps) break;
+    if (!tick || has_own_effect(history, job)) tick = steps;
+  }
+  const Condition has_exited = [this] { return process_->is_dead; };
+  const bool has_passed = co_await pass_until(run, end, has_exited);
+  timer.reset();
+  if (!loop.is_ok() || run.skipped == Elapsed(0)) co_return;
+  waiter.skipper.may_have_own_timer = false;
+  if (has_passed && !process_->is_dead) timer = OwnTimer{launch, tick.value_or(launch + period_)};
+  loop.fail(TrialEnd::interrupted);
+}
+
 Task<bool> ProcessExecutor::until_end(Run& run) {
+  if (may_have_timer(run) && run.last_delivered == 1) {
+    const Millis window = std::min(Timeouts::kBlockedInBaseline, period_ / 2);
+    const Rest rest = co_await waiter.until_idle(process_, window, supervisor.start_limit);
+    if (rest == Rest::timed_out) co_return false;
+    if (rest == Rest::idle) co_await look_for_timer(run);
+  }
+  co_return co_await until_all_exit(run);
+}
+
+Task<> ProcessExecutor::skip_period(Run& run) {
+  recorder.trace(run, "The next run comes " + recovery_text(period_) + " later.");
+  co_await delay_next(run, period_);
+}
+
+// An execution that takes longer than usual may be sleeping before a retry.
+Task<bool> ProcessExecutor::until_all_exit(Run& run) {
   constexpr Millis kLongestSkippedExecution{600'000};
   const Millis usual = Timeouts::kSlowPoll + 2 * longest;
   const Millis most = run.index < history.fault_free_runs

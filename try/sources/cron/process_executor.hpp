@@ -15,8 +15,13 @@ class ProcessExecutor : public Executor {
   Task<Execution> finish(Run& run, bool has_ended) override;
   Task<Execution> overlap(Run& run, Job& job) override;
   Task<> delay_next(Run& run, Millis time) override { co_await waiter.idle_for(run, time); }
+  Task<> skip_period(Run& run) override;
 
  private:
+  Task<bool> until_all_exit(Run& run);
+  [[nodiscard]] bool may_have_timer(const Run& run) const;
+  Task<> look_for_timer(Run& run);
+
   ConsumerPointer process_;
 };
 

@@ -19,7 +19,7 @@ Task<> CronSource::execute_past_faults(Run& run) {
           "Exit after an error, and close open connections. If the run only waits for a retry, raise "
           "--wait.";
     if (is_hit && has_unrecorded_charge(run)) co_return co_await retry_charge_next_period(run);
-    if (is_hit && keeps_period()) co_await skip_period(run);
+    if (is_hit && keeps_period()) co_await executor_->skip_period(run);
   }
   // Older work must not remain for the next payment, whose steps it would shift.
   constexpr int kMostExecutions = 20;

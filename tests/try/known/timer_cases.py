@@ -1,0 +1,32 @@
+"""Known consumers that keep running and have their own scheduler."""
+from known.cases import FAIL, NO_PASS, PASS, QUESTION, Case, pair
+
+TWIN, SECOND_RUN = "twin before the SQLite write of job 1", "second run after the exit of job 1"
+TWO_INSTANCES = ("twice", "Each instance of your consumer has its own timer")
+
+
+def daily(timer, job, fault, *options):
+    return (*options, *(("--fault", fault) if fault else ()), "--jobs", "1", "--cron", "--every", "1d",
+            "--setup", "python3 timers.py {id}", "--", "python3", "timers.py", timer, job)
+
+
+def interval(*options):
+    return (*options, "--jobs", "1", "--cron", "--every", "5min", "--setup", "mkdir -p due; touch due/{id}",
+            "--", "node", "interval.cjs")
+
+
+CASES = {
+    **pair("timer_claim", daily("loop", "claim", TWIN), says=TWO_INSTANCES),
+    **pair("timer_catch_up", daily("loop", "catch_up", "missed run at the start of job 1"), says=("missed one",)),
+    **pair("timer_interest", daily("loop", "interest", SECOND_RUN), says=TWO_INSTANCES),
+    "timer_interest_crash": Case(daily("loop", "interest", "kill before the SQLite write of job 1"), QUESTION),
+    **pair("apscheduler_claim", daily("apscheduler", "claim", ""), says=TWO_INSTANCES),
+    **pair("apscheduler_reminder", daily("apscheduler", "remind", SECOND_RUN, "--smtp"), says=TWO_INSTANCES),
+    **pair("apscheduler_catch_up", daily("apscheduler", "catch_up", "kill before the SQLite write of job 1"),
+           says=("no longer select the work",)),
+    "apscheduler_slow_claim:bug": Case(daily("apscheduler", "slow_claim", TWIN), NO_PASS),
+    "set_interval": Case(interval(), PASS),
+    "set_interval:no_key": Case(interval("--fault", "twin before the charge of job 1"), FAIL, says=TWO_INSTANCES),
+    "set_interval:stays_running": Case(interval("--fault", "fail before the charge of job 1"), FAIL,
+                                       says=("later ticks do no work",)),
+}
