@@ -208,20 +208,22 @@ void Skipper::note_failed_skip(Run& run, Elapsed time) {
   run.lost_clock = reason;
 }
 
-// A scheduler may drop a tick that comes a second late, so no step passes a deadline that has outlasted the
-// step before. A wait that is renewed at each step is only a poll.
+// A scheduler may drop a tick that comes a second late, so no step passes a deadline that once lay beyond a
+// whole step. Any shorter wait is only a poll.
 Elapsed Skipper::step_between_ticks(const std::set<Elapsed>& deadlines, Elapsed usual) {
-  const std::set<Elapsed> earlier = std::exchange(last_deadlines_, deadlines);
   const Elapsed now = trial_now();
-  const auto kept =
-      std::ranges::find_if(deadlines, [&](Elapsed each) { return each > now && earlier.contains(each); });
-  if (kept == deadlines.end() || *kept - now > usual) return usual;
-  // The end of a long wait may begin a tick, whose own sleeps must not be stretched. While the time of the
-  // ticks is unknown, that goes for any wait that is longer than a runtime's housekeeping.
-  const Elapsed tenth = Elapsed(period_) / 10, housekeeping = std::chrono::seconds(65);
-  if (*kept - last_event_at_ > (may_have_own_timer ? std::min(tenth, housekeeping) : tenth))
-    last_event_at_ = *kept;
-  return *kept - now;
+  std::set<Elapsed> kept;
+  for (const Elapsed each : deadlines) {
+    if (each > now && (each - now > usual || last_deadlines_.contains(each))) kept.insert(each);
+  }
+  last_deadlines_ = kept;
+  if (kept.empty() || *kept.begin() - now > usual) return usual;
+  // A wait that is longer than a runtime's housekeeping may end in a tick, whose own sleeps must not be
+  // stretched. Once the time of the ticks is known, an event comes shortly before each.
+  const Elapsed housekeeping = std::chrono::seconds(65), first = *kept.begin();
+  const Elapsed least = may_have_own_timer ? housekeeping : std::max(housekeeping, Elapsed(period_) / 10);
+  if (first - last_event_at_ > least) last_event_at_ = first;
+  return first - now;
 }
 
 void Skipper::advance(Run& run, Elapsed step) {
