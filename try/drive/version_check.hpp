@@ -2,14 +2,14 @@
 // run without those fields shows whether a pass depends on one.
 #pragma once
 
-#include "try/drive/stages.hpp"
+#include "try/drive/run_executor.hpp"
 #include "try/services/provider/stripe_version.hpp"
 
 namespace ackboard::trial {
 
 class VersionCheck : private SourceContext {
  public:
-  VersionCheck(const SourceContext& context, Stages::Execute execute)
+  VersionCheck(const SourceContext& context, RunExecutor::Execute execute)
       : SourceContext(context), execute_(std::move(execute)) {}
 
   [[nodiscard]] bool is_due(const History& judged) const;
@@ -20,7 +20,7 @@ class VersionCheck : private SourceContext {
   Task<bool> fails_without(FaultSchedule schedule, std::size_t fields);
   Task<> name_needed_field(FaultSchedule schedule, Traits& judged);
 
-  Stages::Execute execute_;
+  RunExecutor::Execute execute_;
   std::vector<RemovedField> removed_ = removed_stripe_fields();
   std::string failure_;  // of the latest run that failed
 };

@@ -150,7 +150,7 @@ std::vector<const Run*> unconfirmed_runs(const TrialOptions& options, const Hist
   return runs;
 }
 
-// Stages::control_next_day() has made the run that follows the selected one.
+// ControlRuns::control_next_day() has made the run that follows the selected one.
 bool passes_on_same_day(const TrialOptions& options, const History& history) {
   if (history.finished.empty() || !history.runs[history.finished.back()].is_next_day) return false;
   const Run& last = history.runs.back();
