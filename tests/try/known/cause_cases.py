@@ -20,7 +20,7 @@ def withdrawal(*options):
 
 CASES = {
     "whole_row": Case(("--jobs", "1", "--webhook", "/", "--payload", '{"id": "{id}", "stage": "settled"}',
-                       "--older", '{"id": "{id}", "stage": "pending"}', "--keep-going",
+                       "--older", '{"id": "{id}", "stage": "pending"}',
                        "--", "python3", "two_bugs.py", "whole_row"), FAIL,
                       says=(r"Worst of 2 problems: early event race.*amount_paid \(0 instead of 999\).*Lock the row.*"
                             r"Another failure: late event.*bank_stage",), fails_fast=False),

@@ -13,6 +13,10 @@ bool precedes_durable_step(const Point& point) {
          point.durability == Durability::lasting;
 }
 
+bool is_sql_write(const Point& point) {
+  return point.moment.kind == MomentKind::queried && point.durability != Durability::read;
+}
+
 class PromisingFaults {
  public:
   explicit PromisingFaults(const Choices& choices) : choices_(choices) {
@@ -59,6 +63,8 @@ class PromisingFaults {
     take(Action::related_race, 1, is_main_commit);
     take(Action::related_race, 2, is_before_durable);
     take(Action::race, 1, is_before_durable);
+    const std::set<Moment> older_writes = writes_of_older_event();
+    take(Action::early_event_race, 2, [&](const Moment& each) { return older_writes.contains(each); });
     for (const auto& [action, faults] : by_action_) {
       const auto has_it = [kind = action](const TrialFault& each) { return each.action == kind; };
       if (has_own_family(kind_of(action)) && std::ranges::none_of(chosen_, has_it))
@@ -95,12 +101,21 @@ class PromisingFaults {
     std::optional<Moment> commit;
     std::size_t writes = 0, most = 0;
     for (const Point& point : points_) {
-      if (point.moment.kind == MomentKind::queried && point.durability != Durability::read) ++writes;
+      if (is_sql_write(point)) ++writes;
       if (point.moment.kind != MomentKind::committing) continue;
       if (writes > most) commit = point.moment;
       most = std::max(most, std::exchange(writes, 0));
     }
     return commit;
+  }
+
+  // An older event that is overtaken before a write can put back what it has read, and erase the payment.
+  [[nodiscard]] std::set<Moment> writes_of_older_event() const {
+    std::set<Moment> writes;
+    for (const Point& point : choices_.points_of_first_wave(FaultAction::early_event)) {
+      if (is_sql_write(point) || precedes_durable_step(point)) writes.insert(point.moment);
+    }
+    return writes;
   }
 
   // Such an error finds the most work half done.
