@@ -102,7 +102,11 @@ class Dramatiq(Library, Installed):
 
 
 class RQ(Library, Installed):
-    pass
+    def test_a_correct_worker_passes(self):
+        text = self.trial("RQ", PASS, "PASS: ", "--quick")
+        # Most requests are RQ's own. They get no faults, so they must not raise the total of the progress line.
+        runs = sum(map(int, re.search(r"(\d+) single faults and (\d+) pair", text).groups()))
+        self.assertLess(max(map(int, re.findall(r"fault \d+ of about (\d+)", text))), 1.5 * runs)
 
 
 class Procrastinate(Library, Installed):

@@ -9,20 +9,27 @@
 namespace ackboard::trial {
 namespace {
 
-// An estimate for the progress line. The pairs are known only after the single faults. Each stage after them
-// usually has one run.
+// Each stage after the pairs usually has one serial run. The progress line does not count bursts.
+std::size_t last_runs_after(Stage stage) {
+  return static_cast<std::size_t>(std::ranges::count_if(kStages, [stage](Stage each) {
+    return each > std::max(stage, Stage::pairs) && each != Stage::concurrent &&
+           each != Stage::concurrent_faults;
+  }));
+}
+
+// An estimate for the progress line. The pairs are known only after the single faults. They grow with those
+// faults, and not with the consumer's requests, most of which may belong to a queue library.
 std::size_t runs_from(Stage stage, const Plan& plan, const TrialOptions& options, const History& history) {
+  constexpr std::size_t kSinglesPerPair = 4;
   if (!options.fault.empty()) return 0;
-  const auto last_stages = static_cast<std::size_t>(
-      std::ranges::count_if(kStages, [stage](Stage each) { return each > std::max(stage, Stage::pairs); }));
-  if (stage >= Stage::pairs) return plan.schedules.size() + last_stages;
+  if (stage >= Stage::pairs) return plan.schedules.size() + last_runs_after(stage);
   const Choices choices(options, history);
-  const auto singles = std::ranges::count_if(all_single_faults(choices), [&](const Candidate& each) {
-    return each.is_default && (each.is_quick || !options.is_quick) &&
-           choices.run_of(each.schedule.faults.front()) == nullptr;
-  });
-  return static_cast<std::size_t>(singles) + (options.is_quick ? 1 : 2) * history.baseline.sights.size() +
-         last_stages;
+  const auto singles =
+      static_cast<std::size_t>(std::ranges::count_if(all_single_faults(choices), [&](const Candidate& each) {
+        return each.is_default && (each.is_quick || !options.is_quick) &&
+               choices.run_of(each.schedule.faults.front()) == nullptr;
+      }));
+  return singles + (history.finished.size() + singles) / kSinglesPerPair + last_runs_after(stage);
 }
 
 // After a failure, only the current plan and the other crashes still run.
