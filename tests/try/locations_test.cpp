@@ -107,4 +107,17 @@ TEST_CASE("the installed Python package that names its tables has the lines") {
   CHECK(runs[0].story[3].location == CodeLocation{commit, task});
 }
 
+TEST_CASE("a Python package with a name of two words has the line of its mail") {
+  const CodeLine update{"v/site-packages/post_office/mail.py", 9},
+      send{"v/site-packages/post_office/mail.py", 2}, smtp{"v/site-packages/django/smtp.py", 1};
+  std::vector<LocatedRun> runs(1);
+  runs[0].story = {{.text = "", .moment = Moment{MomentKind::mailing}, .location = {smtp, send}},
+                   {.text = "",
+                    .moment = Moment{MomentKind::queried},
+                    .request = "update post_office_email set status = ?",
+                    .location = {update}}};
+  choose_frames(runs, [](const CodeLine& frame) { return frame.line == 9 ? "Email.objects" : "send("; });
+  CHECK(runs[0].story[0].location == CodeLocation{send});
+}
+
 }  // namespace ackboard::trial::locations_test

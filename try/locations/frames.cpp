@@ -151,6 +151,13 @@ class FrameChooser {
     }
   }
 
+  // Django begins a table's name with that of its package, whose words together count as one prefix.
+  [[nodiscard]] bool names_table_at(const CodeLine& frame, const std::string& table) const {
+    const std::string package = python_package_of(frame);
+    const bool has_prefix = !package.empty() && table.starts_with(package + "_");
+    return names_table(source_at_(frame), has_prefix ? table.substr(package.rfind('_') + 1) : table);
+  }
+
   // A command such as gunicorn does not show which installed package is the application. Its lines name the
   // tables that they use, which those of an ORM do only by chance.
   [[nodiscard]] std::string package_with_tables() const {
@@ -158,7 +165,7 @@ class FrameChooser {
     for (const auto& [frame, use] : uses_) {
       const std::string package = python_package_of(frame);
       if (!package.empty() && use.subjects.size() == 1 && is_sql_step(use.steps.begin()->first) &&
-          names_table(source_at_(frame), *use.subjects.begin()))
+          names_table_at(frame, *use.subjects.begin()))
         tables[package].insert(*use.subjects.begin());
     }
     const auto size = [](const auto& each) { return each.second.size(); };
@@ -174,7 +181,7 @@ class FrameChooser {
     return *std::ranges::min_element(frames, {}, [&](const CodeLine& frame) {
       const Use& use = uses_[frame];
       const bool is_specific = (use.subjects.size() == 1 || use.named_subjects == std::set{table}) &&
-                               !mailers_.contains(frame) && names_table(source_at_(frame), table);
+                               !mailers_.contains(frame) && names_table_at(frame, table);
       return std::tuple(is_specific ? 1 : use.subjects.size(), !is_specific, use.subjects.size(),
                         use.steps.size());
     });
@@ -188,13 +195,13 @@ class FrameChooser {
     std::erase_if(frames, [&](const CodeLine& frame) {
       const std::set<std::string>& subjects = uses_[frame].subjects;
       if (!is_library_frame(frame) || !subjects.contains(subject) || subjects.size() >= of_own) return true;
-      return (subjects.size() > 1 || of_own < subjects_.size()) && !names_table(source_at_(frame), table);
+      return (subjects.size() > 1 || of_own < subjects_.size()) && !names_table_at(frame, table);
     });
     if (frames.empty()) return std::nullopt;
     std::ranges::reverse(frames);
     return *std::ranges::min_element(frames, {}, [&](const CodeLine& frame) {
       const Use& use = uses_[frame];
-      return std::tuple(use.subjects.size(), !names_table(source_at_(frame), table), use.steps.size());
+      return std::tuple(use.subjects.size(), !names_table_at(frame, table), use.steps.size());
     });
   }
 
