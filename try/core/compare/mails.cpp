@@ -72,6 +72,12 @@ bool outlasts_lease(const History& history, const Job& job, SendPoints points) {
                       std::ranges::any_of(job.seen_of_copy, is_polled));
 }
 
+bool may_take_lease(const StoryLine& line, const Job& job) {
+  constexpr std::array kWrites{MomentKind::committed, MomentKind::written, MomentKind::called};
+  return line.moment && line.moment->job == job.number &&
+         std::ranges::count(kWrites, line.moment->kind) > 0 && !line.is_read;
+}
+
 // A copy can be so slow to begin, as when its process first loads the handler, that it finds the lease of the
 // first copy already ended. Other runs have shown how long that lease is. A few quick rejections are no
 // lease.
@@ -80,13 +86,9 @@ bool arrives_after_lease(const History& history, const Job& job, SendPoints poin
   const auto is_step = [&](const StoryLine& line) {
     return line.moment && line.moment->job == job.number && party_at(line.moment->kind) != Party::source;
   };
-  const auto may_take_lease = [&](const StoryLine& line) {
-    constexpr std::array kWrites{MomentKind::committed, MomentKind::written, MomentKind::called};
-    return is_step(line) && line.moment && std::ranges::count(kWrites, line.moment->kind) > 0 &&
-           !line.is_read;
-  };
+  const auto is_claim = [&](const StoryLine& line) { return may_take_lease(line, job); };
   const auto pause = std::ranges::find(story, StoryLine::Kind::fault, &StoryLine::kind);
-  const auto claim = std::find_if(story.begin(), pause, may_take_lease),
+  const auto claim = std::find_if(story.begin(), pause, is_claim),
              arrival = std::find_if(pause, story.end(), is_step);
   const Millis lease = history.traits.longest_lease;
   return lease > Timeouts::kShortestLease && job.seen_of_copy.contains(points.before) && claim != pause &&
@@ -101,6 +103,29 @@ bool has_seen_lease(const History& history) {
          !history.stores.queue_library.empty();
 }
 
+// Whether another payment's worker sent for the paused job. The queue has not delivered that job again, and
+// the consumer has made no claim that could have expired.
+bool is_sent_by_other_worker(const History& history, const Job& job, SendPoints points) {
+  const Run& run = history.runs[job.run];
+  const auto is_send = [&](const StoryLine& line) {
+    return line.moment && line.moment->job == job.number && line.moment->kind == points.before;
+  };
+  const auto is_of_queue = [&](const StoryLine& line) {
+    return line.moment && line.moment->job == job.number &&
+           (line.moment->kind == MomentKind::delivered || sight_at(run, *line.moment).queue.is_of_library);
+  };
+  const auto is_own_claim = [&](const StoryLine& line) {
+    return may_take_lease(line, job) && !is_of_queue(line);
+  };
+  const auto pause = std::ranges::find(run.story, StoryLine::Kind::fault, &StoryLine::kind);
+  const auto again = std::find_if(pause, run.story.end(), is_send);
+  const Millis seen = history.traits.longest_lease, lease = seen > Timeouts::kShortestLease
+                                                                ? std::min(seen, Timeouts::kIdleLimit)
+                                                                : Timeouts::kIdleLimit;
+  return again != run.story.end() && again->at - pause->at < lease &&
+         std::none_of(pause, again, is_of_queue) && std::none_of(run.story.begin(), pause, is_own_claim);
+}
+
 // Whether the fault only runs other work beside the job, and interrupts nothing. A queue redelivers a message
 // only after it has taken it from the first copy.
 bool only_pauses(const History& history, const Job& job, const TrialFault& fault, SendPoints points) {
@@ -108,10 +133,13 @@ bool only_pauses(const History& history, const Job& job, const TrialFault& fault
   const FaultKind& kind = kind_of(fault.action);
   if (traits.further.runs_again) return kind.makes(Move::redeliver);
   const bool is_endpoint = traits.further.sends_rivals && !traits.further.republishes;
+  if (kind.makes(Move::overtake) && !is_endpoint)
+    return fault.moment.job == job.number && history.runs[job.run].exits == 0 &&
+           is_sent_by_other_worker(history, job, points);
   const bool adds_copy = fault.moment.job == job.number &&
                          (kind.makes(Move::send_rival) || (kind.makes(Move::redeliver) && is_endpoint));
   const bool may_be_taken_over = (traits.has_relay || traits.looks_up_work) && has_seen_lease(history);
-  return (adds_copy || (kind.makes(Move::overtake) && is_endpoint)) && history.runs[job.run].exits == 0 &&
+  return (adds_copy || kind.makes(Move::overtake)) && history.runs[job.run].exits == 0 &&
          !may_be_taken_over && !outlasts_lease(history, job, points) &&
          !arrives_after_lease(history, job, points);
 }
