@@ -141,6 +141,11 @@ MaybeDiagnosis diagnosis_of_duplicate_mail(const Symptom& seen) {
   if (seen.has_two_copies() && (seen.answer.is_one_fault || seen.recognizes_redelivery()) &&
       (!seen.has_second_event() || seen.passes_with(FaultAction::second_event)))
     return unlocked_send("the mail");
+  if (seen.row.faults.size() == 1 && (seen.has(FaultAction::race) || seen.has(FaultAction::cross_race)))
+    return Diagnosis{"unlocked_send", kSteps,
+                     "The work for another payment also sends this mail, which is not yet marked as sent.",
+                     "Lock each waiting mail before you send it (SELECT ... FOR UPDATE SKIP LOCKED), or let "
+                     "only one sender run at a time."};
   if (seen.has_second_event() && (seen.shows(Clue::event_record) || seen.recognizes_redelivery()))
     return keyed_by_event();
   if (seen.shows(Clue::mail_in_transaction) && seen.was_interrupted())

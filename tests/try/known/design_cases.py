@@ -45,7 +45,7 @@ CASES = {
     "correct_json_log": Case(design("correct_json_log", *REPEAT), PASS, says=("lines:app.jsonl",)),
     "correct_named_pipe": Case(design("correct_named_pipe", *REPEAT), PASS, never_says=("INCONCLUSIVE",)),
     "broken_flush_all": Case(design("broken_flush_all", "--smtp", "--fault", "race before the mail of job 1"), FAIL,
-                             says=("duplicate mail",)),
+                             says=("duplicate mail", "another payment also sends this mail")),
     "broken_tutoring_sessions": Case(design("broken_tutoring_sessions", *REPEAT), NO_PASS, says=("tutoring_sessions",)),
     "broken_parking_hours": Case(design("broken_parking_hours", *REPEAT), FAIL, says=("access_until",)),
     "broken_unended_line": Case(design("broken_unended_line", *REPEAT), QUESTION, says=("no line breaks",)),
