@@ -187,7 +187,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/applications")
-  foreach(part Renewal Checkout OneCustomer DrfStripe Yubin Miniflux DjStripe)
+  foreach(part Renewal Checkout OneCustomer Getpaid PostOffice DrfStripe Yubin Miniflux DjStripe)
     ackboard_script_test("published applications: ${part}" long try/corpus.py $<TARGET_FILE:ackboard>
                          "${PROJECT_SOURCE_DIR}/build/corpus" ${part})
   endforeach()

@@ -5,6 +5,7 @@ A class is one case. It installs its pinned versions into FOLDER, and runs them 
 """
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -44,6 +45,15 @@ class Case(unittest.TestCase):
         self.assertIn({"place": place, "kind": kind}, problem["damage"])
         frames = [frame for each in problem["places"] for frame in (each, *each.get("callers", []))]
         self.assertRegex(" ".join(f"{frame.get('file')}:{frame.get('line')} " for frame in frames), f"{line} ")
+
+    def check_listed(self, version, fault, place, kind, line):
+        """Finds the maintainers' bug in a default trial by its kind of fault. Returns the problems before it."""
+        problems = self.trial(version, FAIL)["problems"]
+        faults = [each["fault"] for each in problems]
+        ranks = [rank for rank, each in enumerate(faults) if re.match(fault, each)]
+        self.assertTrue(ranks, faults)
+        self.check(problems[ranks[0]], place, kind, line)
+        return problems[:ranks[0]]
 
     def check_green_with_baseline(self, version, *options):
         """Returns the report that is the baseline."""
@@ -85,11 +95,40 @@ class OneCustomer(Case):
     settings, race = "plans/one-customer.json", ("--fault", "race at the 4th query of job 1")
 
     def test_two_payments_lose_an_extension(self):
-        problem = self.trial("plans-2.1.6", FAIL, *self.race)["problems"][0]
-        self.check(problem, "plans_userplan.expire", "missing", "plans/base/models.py:446")
+        earlier = self.check_listed("plans-2.1.6", "race", "plans_userplan.expire", "missing",
+                                    "plans/base/models.py:446")
+        self.assertEqual(earlier, [])
 
     def test_both_payments_extend_the_account_after_the_fix(self):
         self.trial("plans-2.1.7", PASS, *self.race)
+
+
+class Getpaid(Case):
+    settings = "getpaid/trial.json"
+
+    def test_a_pending_callback_erases_a_payment(self):
+        earlier = self.check_listed("getpaid-3.1.0", "early event race", "orders_transfer.amount_paid", "wrong",
+                                    "getpaid/views.py:103")
+        self.assertEqual(earlier, [])
+
+    def test_the_payment_stays_after_the_fix(self):
+        self.trial("getpaid-3.2.0", PASS, "--fault", "early event race at the 2nd query of job 1",
+                   "--contract", '{"accept": {"orders_transfer[provider_data.applied_event_ids=*]": ["different"]}}')
+
+
+class PostOffice(Case):
+    settings = "post-office/trial.json"
+
+    def test_two_tasks_send_one_queued_mail(self):
+        earlier = self.check_listed("post-office-3.5.2", "race before the mail", "mail[subject=Receipt {id}]",
+                                    "duplicate", "post_office/models.py:172")
+        # Celery acknowledges a task before it runs, so a crash leaves a mail unsent or unrecorded.
+        for problem in earlier:
+            self.assertIn({"place": "delivery", "kind": "no recovery"}, problem["damage"])
+
+    def test_one_task_sends_it_after_the_fix(self):
+        self.trial("post-office-3.5.3", PASS, "--fault", "race before the mail of job 1",
+                   "--contract", '{"accept": {"queue:post_office_log": ["assumed"]}}')
 
 
 class DrfStripe(Case):

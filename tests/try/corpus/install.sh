@@ -1,6 +1,6 @@
 #!/bin/sh
 # install.sh FOLDER [NAME...]: installs the applications of corpus.py, each into FOLDER/NAME/bin. The default is all.
-# A name is a file in requirements/, or miniflux.
+# A name is a file in requirements/. One with a line such as "# python=3.12" gets that Python, which needs micromamba.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 mkdir -p "$1"
@@ -15,8 +15,15 @@ for name; do
   if [ "$name" = miniflux ]; then
     GOBIN=$PWD/$name/bin go install "$(cat "$requirements")"
   else
-    /usr/bin/python3 -m venv --without-pip "$name"
-    /usr/bin/python3 -m pip --python "$name/bin/python" install --quiet --no-deps --no-compile --requirement "$requirements"
+    python=/usr/bin/python3
+    version=$(sed -n 's/^# python=//p' "$requirements")
+    if [ -n "$version" ]; then
+      python=$PWD/python-$version/bin/python
+      [ -x "$python" ] ||
+        micromamba create --quiet --yes --prefix "$PWD/python-$version" --override-channels --channel conda-forge "python=$version" pip
+    fi
+    "$python" -m venv --without-pip "$name"
+    "$python" -m pip --python "$name/bin/python" install --quiet --no-deps --no-compile --requirement "$requirements"
   fi
   cp "$requirements" "$name/installed"
 done
