@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <numeric>
 #include <utility>
 
 #include "io/json/json.hpp"
@@ -244,6 +245,19 @@ Findings findings_of(const TrialReport& report) {
   return findings;
 }
 
+// The indices of a trial's checks. One run of each problem comes first, in the order of the text.
+std::vector<std::size_t> problems_first(const trial::TrialAnswer& answer, std::size_t checks) {
+  const std::vector<const trial::TrialRow*> runs = trial::runs_of(answer);
+  const std::vector<trial::Cause> problems = trial::problems_of(answer);
+  std::vector<std::size_t> order(checks);
+  std::iota(order.begin(), order.end(), 0U);
+  std::ranges::stable_sort(order, {}, [&](std::size_t check) {
+    return std::ranges::find(problems, check < runs.size() ? runs[check] : nullptr,
+                             [](const trial::Cause& each) { return each.runs.front(); });
+  });
+  return order;
+}
+
 // An annotation takes its path from its file, so each check gets a file of its own. The first file only
 // carries the limits. GitHub shows ten annotations, so those with a line of code come next.
 std::string github_of_trial(const TrialReport& report, const std::string& workspace) {
@@ -253,7 +267,7 @@ std::string github_of_trial(const TrialReport& report, const std::string& worksp
   findings.files[0].subjects[0].checks.push_back(
       {.name = "", .limits = checks.empty() ? "" : checks[0].limits});
   const std::vector<const trial::TrialRow*> runs = trial::runs_of(report.answer);
-  for (std::size_t i = 0; i < checks.size(); ++i) {
+  for (const std::size_t i : problems_first(report.answer, checks.size())) {
     FileFindings file = blank;
     if (const trial::CodeLine* const line = i < runs.size() ? main_line(*runs[i]) : nullptr) {
       const std::string path = std::filesystem::absolute(line->file);

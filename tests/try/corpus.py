@@ -46,9 +46,9 @@ class Case(unittest.TestCase):
         frames = [frame for each in problem["places"] for frame in (each, *each.get("callers", []))]
         self.assertRegex(" ".join(f"{frame.get('file')}:{frame.get('line')} " for frame in frames), f"{line} ")
 
-    def check_listed(self, version, fault, place, kind, line):
+    def check_listed(self, version, fault, place, kind, line, *options):
         """Finds the maintainers' bug in a default trial by its kind of fault. Returns the problems before it."""
-        problems = self.trial(version, FAIL)["problems"]
+        problems = self.trial(version, FAIL, *options)["problems"]
         faults = [each["fault"] for each in problems]
         ranks = [rank for rank, each in enumerate(faults) if re.match(fault, each)]
         self.assertTrue(ranks, faults)
@@ -107,9 +107,11 @@ class Getpaid(Case):
     settings = "getpaid/trial.json"
 
     def test_a_pending_callback_erases_a_payment(self):
+        annotations = self.folder / "annotations.txt"
         earlier = self.check_listed("getpaid-3.1.0", "early event race", "orders_transfer.amount_paid", "wrong",
-                                    "getpaid/views.py:103")
+                                    "getpaid/views.py:103", "--report", f"github={annotations}")
         self.assertEqual(earlier, [])
+        self.assertRegex(annotations.read_text(), r"^::error file=\S*getpaid/views.py,line=103,[^:]*::[^(]*amount_paid")
 
     def test_the_payment_stays_after_the_fix(self):
         self.trial("getpaid-3.2.0", PASS, "--fault", "early event race at the 2nd query of job 1",
