@@ -1,6 +1,7 @@
 #include "ackboard/ackboard.hpp"
 
 #include "io/scenario/scenario.hpp"
+#include "io/text/older_names.hpp"
 #include "sim/report.hpp"
 #include "verdict/run_verdict.hpp"
 
@@ -31,7 +32,7 @@ VariantResult simulate(const Variant& variant, std::uint64_t seed) {
   result.expected_to_fail = variant.expect_miss;
   result.fingerprint = report.fingerprint;
   for (const MeasureResult& each : report.measures) {
-    if (each.value) result.measures.emplace(each.measure->name, *each.value);
+    if (each.value) result.measures.emplace(report_name(*each.measure), *each.value);
   }
   if (conclusion != Conclusion::fail) {
     result.reasons = judged.doubts;
@@ -40,7 +41,7 @@ VariantResult simulate(const Variant& variant, std::uint64_t seed) {
   }
   result.verdict = Verdict::fail;
   for (const GoalResult& each : report.goals) {
-    if (!each.met) result.reasons.push_back(std::string(each.goal.measure->name) + ": " + each.goal.text);
+    if (!each.met) result.reasons.push_back(report_name(*each.goal.measure) + ": " + each.goal.text);
   }
   return result;
 }

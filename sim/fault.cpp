@@ -19,11 +19,14 @@ bool is(std::int64_t wanted, std::int64_t actual) { return wanted == Selector::k
 
 std::span<const std::string_view> crossing_names() {
   static constexpr std::array<std::string_view, kCrossings> kNames{"publish",        "confirm", "delivery",
-                                                                   "acknowledgment", "request", "answer"};
+                                                                   "acknowledgment", "request", "response"};
   return kNames;
 }
 
-std::string_view name_of(Crossing crossing) { return crossing_names()[static_cast<std::size_t>(crossing)]; }
+// Fault names such as "lose answer" are stored in baselines, and key the random numbers of a fault.
+std::string_view name_of(Crossing crossing) {
+  return crossing == Crossing::answer ? "answer" : crossing_names()[static_cast<std::size_t>(crossing)];
+}
 
 What loss_of(Crossing what) {
   static constexpr std::array kLosses{What::publish_lost,        What::confirm_lost, What::delivery_lost,

@@ -12,7 +12,7 @@ constexpr std::array<ImpliedGoal, 7> kImplied{{
     {"applied", "every job must be applied", "\"applied\": \"at least %\""},
     {"settled", "the run must finish by itself, because nothing after its end is checked",
      "\"settled\": \"any\""},
-    {"told_wrong", "a job that took effect must not be reported to its user as failed",
+    {"false_failures", "a job that took effect must not be reported to its user as failed",
      "\"false_failures\": \"any\""},
     {"stale", "each entity must end with the value of its newest event", "\"stale\": \"any\""},
     {"wrong_totals", "each total must have one amount for each applied job", R"("wrong_totals": "any")"},

@@ -91,12 +91,12 @@ std::span<const std::string_view> key_names() {
 }
 
 std::span<const std::string_view> after_answer_names() {
-  static constexpr std::string_view kNames[] = {"retry", "requeue", "refuse", "ack", "continue"};
+  static constexpr std::string_view kNames[] = {"retry", "requeue", "reject", "ack", "continue"};
   return kNames;
 }
 
 std::span<const std::string_view> if_missing_names() {
-  static constexpr std::string_view kNames[] = {"ack", "requeue", "refuse"};
+  static constexpr std::string_view kNames[] = {"ack", "requeue", "reject"};
   return kNames;
 }
 

@@ -1,6 +1,7 @@
 // Makes the declaration of a parameter from the member of a params struct that holds it.
 //
-//   constexpr ... param<BrokerParams, &BrokerParams::tries>({.name = "tries", .type = ParamType::count, ...})
+//   constexpr ... param<BrokerParams, &BrokerParams::tries>({.name = "max_attempts", .type =
+//   ParamType::count, ...})
 #pragma once
 
 #include <any>

@@ -72,8 +72,8 @@ Sentence no_such_delivery(const Board& board, std::size_t fault) {
   if (Sentence why = selects_no_job(board, fault); !why.empty()) return why;
   const std::int64_t tries = most_tries(board);
   if (row.select.delivery == Selector::kAny || row.select.delivery.value_or(0) <= tries) return {};
-  return {tries == 1 ? "never matches: a message is delivered at most once (tries)"
-                     : "never matches: a message is delivered at most {1} times (tries)",
+  return {tries == 1 ? "never matches: a message is delivered at most once (max_attempts)"
+                     : "never matches: a message is delivered at most {1} times (max_attempts)",
           {std::to_string(tries)}};
 }
 

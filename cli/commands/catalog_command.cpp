@@ -10,8 +10,8 @@
 #include "io/json/json.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/nearest.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
-#include "io/text/usual_terms.hpp"
 #include "report/reference/catalog.hpp"
 #include "report/reference/scenario_schema.hpp"
 
@@ -28,8 +28,9 @@ struct CatalogArguments {
 std::vector<std::string> entries_using(const std::string& word) {
   std::vector<std::string> names;
   const auto uses = [&word](const CatalogParam& param) {
-    return param.name == word || param.name == stored_key(word, KeyScope::worker) ||
-           (param.type == "choice" && param.form.find(in_quotes(word)) != std::string::npos);
+    return param.name == word || param.name == current_name(word, NameScope::worker) ||
+           (param.type == "choice" &&
+            param.form.find(in_quotes(current_name(word, NameScope::word))) != std::string::npos);
   };
   for (const CatalogGroup& group : catalog()) {
     for (const CatalogEntry& entry : group.entries) {

@@ -14,9 +14,9 @@
 #include "io/files/whole_file.hpp"
 #include "io/scenario/standard_words.hpp"
 #include "io/text/nearest.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/spelling.hpp"
-#include "io/text/usual_terms.hpp"
 #include "report/import/import_report.hpp"
 
 namespace ackboard {
@@ -260,14 +260,11 @@ class ImportRun {
       for (const ImportedFile& other : result_.files) add_outside_readers(file.imported, other.imported);
     }
     std::vector<std::string> ignored = arguments_.ignored;
-    for (std::string& path : ignored) path = stored_key(path, KeyScope::worker);
+    for (std::string& path : ignored) path = current_name(path, NameScope::worker);
     for (const std::string& path : given.files) {
       const ScenarioFile file = read_scenario_file(path, {}, console_);
       // The arguments may be swapped, so no line of this file is shown either.
       if (!file.scenario) throw ImportRefusal{{file.problems, file.file, file.name}};
-      for (std::string& each : ignored) {
-        if (each.starts_with("board.")) each = stored_path(file.scenario->variants.front().document, each);
-      }
       check_scenario(file, ignored);
     }
     // After a drift, the ignored part may be the one that is gone.

@@ -367,7 +367,7 @@ ExitStatus translate(const CodeArguments& arguments, Console& console) {
                              {"level", input->level.original_name},
                              {"retired", input->level.is_retired},
                              {"code", code},
-                             {"changes", change_words(input->level, input->answer.changes, KeyNames::stored)},
+                             {"changes", change_words(input->level, input->answer.changes, KeyNames::report)},
                              {"scenario", board_file_json(input->level, *input->answer.variant)}});
   } else if (input->is_code) {
     console.out << board_file_text(input->level, *input->answer.variant);

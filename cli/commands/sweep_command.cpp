@@ -8,7 +8,7 @@
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
-#include "io/text/usual_terms.hpp"
+#include "io/text/older_names.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/html/sweep_html.hpp"
 #include "report/json/sweep_json.hpp"
@@ -33,13 +33,13 @@ void add_axis(std::vector<SweepAxis>& axes, const std::string& text) {
   Parsed<SweepAxis> axis = parse_axis(text);
   if (!axis.value) throw CLI::ValidationError("--vary", axis.sentence);
   const std::string& path = axis.value->path;
-  const auto stored = [](std::string key) {
-    for (const KeyScope scope : {KeyScope::worker, KeyScope::goals, KeyScope::expect})
-      key = stored_key(key, scope);
+  const auto current = [](std::string key) {
+    for (const NameScope scope : {NameScope::worker, NameScope::measure, NameScope::expect})
+      key = current_name(key, scope);
     return key;
   };
   if (std::any_of(axes.begin(), axes.end(),
-                  [&](const SweepAxis& each) { return stored(each.path) == stored(path); }))
+                  [&](const SweepAxis& each) { return current(each.path) == current(path); }))
     throw CLI::ValidationError("--vary", in_quotes(path) + " is varied twice; list its values in one option");
   axes.push_back(std::move(*axis.value));
 }
@@ -56,7 +56,7 @@ ExitStatus sweep_file(SweepArguments& arguments, Console& console) {
     return refuse("--seed would override every value of --vary seed");
   Input input = read_input(arguments.plan.file, console);
   if (!input.text) return refuse(in_quotes(input.name) + " cannot be read: " + input.fault);
-  arguments.plan.minimize = stored_key(arguments.plan.minimize, KeyScope::goals);
+  arguments.plan.minimize = current_name(arguments.plan.minimize, NameScope::measure);
   arguments.plan.text = std::move(*input.text);
   return sweep_and_report(arguments, console);
 }

@@ -90,7 +90,7 @@ bool violates(const RunReport& report, std::initializer_list<std::string_view> m
 }
 
 bool violates_by_losses(const RunReport& report) {
-  return violates(report, {"lost_writes", "applied", "effects", "half_done"});
+  return violates(report, {"lost_writes", "applied", "effects", "partially_applied"});
 }
 
 bool is_incorrect(const RunReport& report) {

@@ -12,7 +12,7 @@ namespace {
 // Returns SVG path data on a grid of kIconSide, with only the command M and its implied lines.
 std::string_view icon_path(std::string_view kind) {
   static constexpr std::string_view kIcons[][2] = {
-      {"users", "M10 2 14 2 16 5 16 8 14 11 10 11 8 8 8 5 10 2M3 22 4 18 8 15 16 15 20 18 21 22 3 22"},
+      {"producer", "M10 2 14 2 16 5 16 8 14 11 10 11 8 8 8 5 10 2M3 22 4 18 8 15 16 15 20 18 21 22 3 22"},
       {"broker",
        "M0 5 24 5M0 19 24 19M2 9 6 9 6 15 2 15 2 9M10 9 14 9 14 15 10 15 10 9M18 9 22 9 22 15 18 15 18 9"},
       {"worker", "M12 1 22 6 22 18 12 23 2 18 2 6 12 1M9 7 17 12 9 17 9 7"},

@@ -5,7 +5,6 @@
 
 #include "explain/product_terms.hpp"
 #include "explain/story/draft.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/goal_text.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/parts/consumer.hpp"
@@ -70,12 +69,6 @@ class CauseWriter {
 
   [[nodiscard]] std::string name_of_part(PartId id) const { return board_.parts[index(id)].drafted; }
 
-  // The key as the manual spells it.
-  [[nodiscard]] std::string key_of(const Relaxation& limit) const {
-    const bool is_worker = board_.parts[index(limit.part)].kind->name == "worker";
-    return usual_key(limit.kind->setting, is_worker ? KeyScope::worker : KeyScope::part);
-  }
-
   [[nodiscard]] std::string blamed_limit(const Relaxation& limit) const {
     if (limit.kind->setting == "partitions") {
       const BrokerQueue& queue = board_.queues[index(queue_at(limit.part))];
@@ -84,8 +77,9 @@ class CauseWriter {
                          "{1} partitions keep {2} of {3} consumers idle",
                          {consumers - queue.partitions, consumers});
     }
-    return say_in(terms_of(board_), limit.kind->words,
-                  {name_of_part(limit.part), limit_text(board_, limit, limit.from), key_of(limit)});
+    return say_in(
+        terms_of(board_), limit.kind->words,
+        {name_of_part(limit.part), limit_text(board_, limit, limit.from), std::string(limit.kind->setting)});
   }
 
   // The queue of that broker in which the late job was.
@@ -154,7 +148,8 @@ class CauseWriter {
         : setting == "lease"         ? later("{1}, and the recovery waited for the <lease> of {3}")
         : setting == "ttl"           ? later("{1}, and the recovery waited for a claim's `{2}` of {3}")
                                      : later("{1}, and the recovery waited for the `{2}` of {3}");
-    return say_in(terms_of(board_), waiting, {words, key_of(timer), limit_text(board_, timer, timer.from)});
+    return say_in(terms_of(board_), waiting,
+                  {words, std::string(timer.kind->setting), limit_text(board_, timer, timer.from)});
   }
 
   [[nodiscard]] std::string settings_words(const Intervention& change, bool is_named) const {
@@ -165,8 +160,8 @@ class CauseWriter {
                                   : say("`{1}` of {2} set to {3}", {key, name_of_part(part), value}));
     };
     for (const Relaxation& limit : change.limits) {
-      add(limit.part, key_of(limit), limit_text(board_, limit, limit.to));
-      if (limit.kind->setting != "workers") continue;
+      add(limit.part, std::string(limit.kind->setting), limit_text(board_, limit, limit.to));
+      if (!limit.kind->counts_workers()) continue;
       const auto& params = std::any_cast<const ConsumerParams&>(draft.parts[index(limit.part)].params);
       if (params.vcpu_thousandths != board_.params<ConsumerParams>(limit.part).vcpu_thousandths)
         add(limit.part, "vcpu", exact_text(Quantity::count, params.vcpu_thousandths / 1000));

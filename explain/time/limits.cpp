@@ -16,10 +16,12 @@ namespace {
 using Is = LimitKind::Is;
 
 constexpr const char* kWaitsForTimer = later("Jobs wait for the `{3}` of {1}, which is {2}");
+constexpr const char* kTooFewWorkers = later("{1} has too few workers: its `{3}` is {2}");
 constexpr const char* kEndsTooSoon = later("The `{3}` of {1} is only {2}");
 
 constexpr LimitKind kLimitKinds[] = {
-    {"workers", Is::capacity, Spent::worker, later("{1} has too few workers: its `{3}` is {2}")},
+    {"concurrency", Is::capacity, Spent::worker, kTooFewWorkers, Role::consumer},
+    {"workers", Is::capacity, Spent::worker, kTooFewWorkers},  // of a provider that runs the handler
     {"replicas", Is::processes, Spent::worker, later("{1} has too few replicas: only {2}"), Role::consumer},
     {"prefetch", Is::capacity, Spent::prefetch, later("{1} has idle workers, because its prefetch is {2}")},
     {"prefetch", Is::grouping, Spent::buffer,
@@ -32,7 +34,7 @@ constexpr LimitKind kLimitKinds[] = {
      later("Jobs of one entity wait for its lock or its partition, and {1} has only {2}")},
     {"message_groups", Is::capacity, Spent::message_group,
      later("Jobs of one message group wait for each other, and {1} has only {2}")},
-    {"unsettled_limit", Is::capacity, Spent::unsettled_limit,
+    {"max_in_flight", Is::capacity, Spent::unsettled_limit,
      later("{1} limits unacknowledged messages to {2}")},
     {"concurrency", Is::capacity, Spent::concurrency, later("{1} limits concurrent requests to {2}")},
     {"rate_limit", Is::capacity, Spent::rate_limit, later("{1} has a rate limit of {2}")},
@@ -195,11 +197,11 @@ class LimitFinder {
   void add_parameter(const LimitKind& kind, PartId id) {
     const Part& part = board_.parts[index(id)];
     const ParamSpec* const spec = spec_named(part.kind->params(), kind.setting);
-    if (spec == nullptr) return;
+    if (spec == nullptr || (kind.causes == Spent::concurrency && part.role == Role::consumer)) return;
     const Relaxation limit{&kind, id, 0, spec->get(part.params), {}};
     if (kind.setting == "prefetch") return part.role == Role::consumer ? add_prefetch(limit) : void();
     // Workers beyond the prefetch do nothing by themselves, but may be needed together with a higher one.
-    const bool is_needed_later = kind.setting == "workers" && part.role == Role::consumer;
+    const bool is_needed_later = kind.counts_workers() && part.role == Role::consumer;
     if (!is_needed_later && spec->in_vain != nullptr && !spec->in_vain(board_, index(id)).empty()) return;
     std::int64_t most =
         std::holds_alternative<std::int64_t>(spec->most) ? std::get<std::int64_t>(spec->most) : INT64_MAX;
@@ -268,7 +270,7 @@ void relax(BoardDraft& draft, const Relaxation& relaxation) {
   const ParamSpec* const spec = spec_named(part.kind->params(), setting);
   assert(spec != nullptr);
   spec->set(part.params, relaxation.to);
-  if (setting != "workers") return;
+  if (!relaxation.kind->counts_workers()) return;
   auto& params = std::any_cast<ConsumerParams&>(part.params);
   if (params.workers > most_workers(params))
     params.vcpu_thousandths = (params.workers + kWorkersPerVcpu - 1) / kWorkersPerVcpu * 1000;

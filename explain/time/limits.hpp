@@ -29,6 +29,8 @@ struct LimitKind {
   const char* words = nullptr;  // a sentence without its period; {1} is the part, {2} the value, {3} the key
   std::optional<Role> role{};   // of the part, if several roles have a parameter of this name
   bool is_of_step = false;
+
+  [[nodiscard]] bool counts_workers() const { return is == Is::capacity && causes == Spent::worker; }
 };
 
 // One setting of one part with a new value.

@@ -15,7 +15,7 @@ std::vector<std::string> variant_names(const Node& document);
 // The document as the variant of that name sees it; of a file without variants the name is not looked at.
 Node seen_by(const Node& document, std::string_view variant);
 
-// The document with a value at a path of names ("board", "payments", "workers") as that variant sees it. A
+// The document with a value at a path of names ("board", "payments", "prefetch") as that variant sees it. A
 // null takes the member away.
 Node with_value(Node document, std::string_view variant, const std::vector<std::string>& path, Node value);
 

@@ -34,16 +34,19 @@ struct KnobWords {
   const char *term, *gloss;
 };
 
-const KnobWords* knob_words(std::string_view parameter) {
+const KnobWords* knob_words(const ParamSpec& spec) {
+  // The "concurrency" of a database or a service is a limit on requests, and not a number of threads.
+  if (spec.name == "concurrency" && !spec.makes_bigger) return nullptr;
   static constexpr KnobWords kWords[] = {
       {"prefetch", later("prefetch"), later("messages a worker holds at once")},
-      {"tries", later("delivery limit"), later("the queue gives up after so many")},
+      {"max_attempts", later("max attempts"), later("the queue gives up after so many")},
       {"dead_letter_queue", later("dead-letter queue"), later("keeps what the queue gives up on")},
       {"lease", later("visibility timeout"), later("without an ack, redeliver after")},
       {"replicas", later("replicas"), later("machines that run the worker")},
-      {"workers", later("concurrency"), later("threads in each replica")},
+      {"concurrency", later("concurrency"), later("threads in each replica")},
+      {"workers", later("workers"), later("threads in each replica")},
       {"batch", later("batch size"), later("messages handled together")},
-      {"lists_failures", later("partial batch response"), later("report which message failed")},
+      {"partial_batch_response", later("partial batch response"), later("report which message failed")},
       {"on_failure", later("error handling"), later("what the worker does on an error")},
       {"requeue_after", later("retry backoff"), later("pause before a requeue")},
       {"retry_pause", later("call backoff"), later("pause before calling again")},
@@ -51,16 +54,16 @@ const KnobWords* knob_words(std::string_view parameter) {
       {"confirm_timeout", later("publisher timeout"), later("the shop publishes again after")},
       {"renew_every", later("heartbeat interval"), later("ask for more time every")},
       {"ack_every", later("offset commit interval"), later("messages between two commits")},
-      {"drops_repeats_for", later("deduplication window"), later("the queue drops a duplicate within")},
+      {"deduplication_window", later("deduplication window"), later("the queue drops a duplicate within")},
       {"unique_record", later("unique constraint"), later("no ID can be inserted twice")},
       {"timeout", later("function timeout"), later("a batch is killed after")},
       {"redrive_every", later("redrive interval"), later("resend failed deliveries every")},
       {"older_than", later("grace period"), later("the sweeper waits this long")},
       {"on_giving_up", later("compensation"), later("the step that runs after an error")},
-      {"outlives_crash", later("persistence"), later("what survives a restart")},
+      {"survives_crash", later("persistence"), later("what survives a restart")},
   };
   for (const KnobWords& words : kWords) {
-    if (words.parameter == parameter) return &words;
+    if (words.parameter == spec.name) return &words;
   }
   return nullptr;
 }
@@ -68,18 +71,18 @@ const KnobWords* knob_words(std::string_view parameter) {
 }  // namespace
 
 std::string Knob::name() const {
-  const KnobWords* words = knob_words(rule->spec->name);
-  return words != nullptr ? say(words->term) : term_words(rule->spec->name);
+  const KnobWords* words = knob_words(*rule->spec);
+  return words != nullptr ? say(words->term) : with_words(rule->spec->name);
 }
 
 std::string Knob::value() const {
   if (rule->spec->type == ParamType::steps) return say("{1} of {2}", {now + 1, values.size()});
   if (const auto* truth = std::get_if<bool>(&values[now])) return *truth ? say("yes") : say("no");
-  return term_words(setting_text(*rule->spec, values[now]));
+  return with_words(setting_text(*rule->spec, values[now]));
 }
 
 std::string Knob::means() const {
-  const KnobWords* words = knob_words(rule->spec->name);
+  const KnobWords* words = knob_words(*rule->spec);
   return say(words != nullptr ? std::string_view(words->gloss) : rule->spec->meaning);
 }
 

@@ -8,6 +8,7 @@
 #include "io/document/document.hpp"
 #include "io/document/patch.hpp"
 #include "io/files/whole_file.hpp"
+#include "io/scenario/standard_words.hpp"
 
 namespace ackboard {
 namespace {
@@ -42,6 +43,15 @@ Node level_node(const LevelProgress& level) {
   return node;
 }
 
+// A board that an earlier release kept can have older names.
+Node in_current_names(const Node& board) {
+  Node scenario = empty_node(Node::Kind::object);
+  put(scenario, "board", board);
+  std::vector<Problem> none;  // only a value of --set has one
+  standardize(scenario, none);
+  return *scenario.find("board");
+}
+
 // Reads what is expected and remembers if anything was not as expected.
 class Reader {
  public:
@@ -74,7 +84,8 @@ class Reader {
       level.predicted = predicted->integer;
     const Node* saw = member(node, "saw_solution", Node::Kind::boolean);
     level.saw_solution = saw != nullptr && saw->boolean;
-    if (const Node* board = member(node, "board", Node::Kind::object, false)) level.board = *board;
+    if (const Node* board = member(node, "board", Node::Kind::object, false))
+      level.board = in_current_names(*board);
     return level;
   }
 

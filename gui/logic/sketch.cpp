@@ -27,8 +27,8 @@ std::string summary_of(const Node& scenario, const PartDraft& part) {
     return say_count(static_cast<std::uint64_t>(node_at(written, "jobs").integer), "{1} job", "{1} jobs");
   if (part.kind->role == Role::scheduler)
     return say("every {1}", {exact_text(std::any_cast<const SchedulerParams&>(part.params).every)});
-  if (written.find("product") != nullptr) return term_words(text_at(written, "product"));
-  return part.name == part.kind->name ? "" : term_words(part.kind->name);
+  if (written.find("product") != nullptr) return with_words(text_at(written, "product"));
+  return part.name == part.kind->name ? "" : with_words(part.kind->name);
 }
 
 // The price of an unfinished board, whose parts are not built, is an estimate, because some prices depend on
@@ -87,7 +87,7 @@ void add_problem(Sketch& sketch, const Node& scenario, const Problem& problem) {
   // A message either is a whole sentence or continues the name of what it is about.
   const bool is_sentence = std::isupper(static_cast<unsigned char>(problem.message.front())) != 0;
   std::string words = problem.message;
-  if (!parameter.empty() && !is_sentence) words = term_words(parameter) + " " + words;
+  if (!parameter.empty() && !is_sentence) words = with_words(parameter) + " " + words;
   std::size_t part = section == "board" ? sketch.index_of(element) : sketch.parts.size();
   const SharedList<Node>& links = node_at(scenario, "links").items;
   const auto number = static_cast<std::size_t>(std::strtoul(element.c_str(), nullptr, 10));

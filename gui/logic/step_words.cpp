@@ -6,7 +6,6 @@
 #include "io/document/patch.hpp"
 #include "io/scenario/preset_calls.hpp"
 #include "io/text/quoted_text.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
 
 namespace ackboard {
@@ -145,7 +144,6 @@ StepLine line_of(const Node& step, const StepKind& kind, const QueueKind* queue)
 }  // namespace
 
 std::string with_words(std::string_view name) { return say(name_as_words(name)); }
-std::string term_words(std::string_view name) { return with_words(usual_name(name)); }
 
 StepLine step_line(const Node& step, const QueueKind* queue) {
   const StepKind* kind = find_step_kind(step_name(step));

@@ -21,7 +21,6 @@ struct StepLine {
 
 // "dead letter queue" for dead_letter_queue, in the player's language.
 std::string with_words(std::string_view name);
-std::string term_words(std::string_view name);  // for a key, a kind or a choice: "max attempts" for tries
 
 // Of a step as a document has it: its name, or an object. `queue` decides what an acknowledgment is called.
 StepLine step_line(const Node& step, const QueueKind* queue = nullptr);

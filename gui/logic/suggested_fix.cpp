@@ -51,7 +51,7 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
     for (const ParamSetting& setting : change.settings)
       fix.assumptions.push_back(
           say("{1} This fix sets its “{2}” to {3}. Check that the real system can do that.",
-              {change.reason, term_words(setting.name), setting.value}));
+              {change.reason, with_words(setting.name), setting.value}));
   }
   if (!found->reliance.empty())
     fix.changes.push_back(say("This fix only works while faults are as short as the search assumes."));

@@ -94,7 +94,7 @@ Node with_variant_renamed(Node document, std::string_view variant, const std::st
 }
 
 Node with_expected_failure(Node document, std::string_view variant, bool is_expected) {
-  set_member(patch_of(document, variant), "expect", is_expected ? string_node("miss") : Node{});
+  set_member(patch_of(document, variant), "expect", is_expected ? string_node("fail") : Node{});
   return document;
 }
 

@@ -8,7 +8,7 @@
 namespace ackboard {
 namespace {
 
-// `standard` is `written` with the stored spelling of each key and word. Both have the same places.
+// `standard` is `written` with the standard spelling of each key and word. Both have the same places.
 Node respelled(Node edited, const Node& standard, const Node& written) {
   if (is_same_value(edited, standard)) return written;
   if (edited.kind != Node::Kind::object || standard.kind != Node::Kind::object) return edited;

@@ -25,7 +25,7 @@ std::string title_of_board(const Player& player) {
 void draw_part_menu(Player& player) {
   if (!ImGui::BeginPopup("parts")) return;
   for (const PartKind* kind : part_kinds()) {
-    if (menu_item(player.ui, term_words(kind->name), std::string("add part ").append(kind->name)))
+    if (menu_item(player.ui, with_words(kind->name), std::string("add part ").append(kind->name)))
       player.after_frame([kind](Player& each) {
         const std::string name = unused_part_name(each.session.edits().document(), *kind);
         each.session.change_variant(with_part(each.session.scenario(), *kind, name), say("with {1}", {name}));

@@ -130,7 +130,7 @@ void draw_part_tabs(Player& player, const std::string& part, bool has_handler) {
 
 // Its kind, its price and its counts at this moment.
 std::string facts_of_part(Player& player, const SketchPart& part) {
-  std::string facts = term_words(part.kind->name);
+  std::string facts = with_words(part.kind->name);
   if (part.micro_usd > 0)
     facts += " · " + say("{1} a month", {rounded_text(Quantity::money, part.micro_usd)});
   if (!player.can_run()) return facts;

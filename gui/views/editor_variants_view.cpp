@@ -39,7 +39,7 @@ void draw_variant_in_hand(Player& player, const Node& document, const Member& va
   });
   ImGui::PopID();
   const Node& expect = node_at(variant.value, "expect");
-  const bool fails = expect.kind == Node::Kind::object || expect.text == "miss";
+  const bool fails = expect.kind == Node::Kind::object || expect.text == "fail";
   if (switch_field(ui, say("Expected to fail"), "Expected to fail", fails))
     session.change(with_expected_failure(document, variant.name, !fails), say("Expected to fail"));
   if (button(ui, "Keep only this variant"))

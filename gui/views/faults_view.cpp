@@ -20,7 +20,7 @@ std::pair<std::string, std::string> fault_words(const Node& fault) {
   std::string rest;
   for (const Member& member : fault.members) {
     const std::string value =
-        member.name == "what" ? term_words(member.value.text) : scalar_text(member.value);
+        member.name == "what" ? with_words(member.value.text) : scalar_text(member.value);
     if (member.name == "kind") {
       title = value + title;
     } else if (member.name == "what" || member.name == "part") {

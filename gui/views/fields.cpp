@@ -31,7 +31,7 @@ Typed draw_boolean(Ui& ui, const ParamField& field, const std::string& shown) {
 Typed draw_choice(Ui& ui, const ParamField& field, const std::string& shown) {
   const bool of_parts = field.spec.type == ParamType::part;
   const auto words = [of_parts](std::string_view choice) {
-    return choice.empty() ? say("default") : of_parts ? std::string(choice) : term_words(choice);
+    return choice.empty() ? say("default") : of_parts ? std::string(choice) : with_words(choice);
   };
   std::vector<std::string_view> values(field.spec.choices.begin(), field.spec.choices.end());
   if (of_parts) values.assign(field.parts.begin(), field.parts.end());
@@ -80,7 +80,7 @@ std::optional<Node> typed_value(Player& player, const ParamSpec& spec, const std
     value = string_node(typed);
   const Parsed<Value> read = read_value(spec, value);
   if (read) return value;
-  player.tell(term_words(spec.name) + ": " + read.sentence, true);
+  player.tell(with_words(spec.name) + ": " + read.sentence, true);
   return std::nullopt;
 }
 
@@ -88,7 +88,7 @@ void draw_param_name(const Ui& ui, const ParamField& field) {
   const ParamSpec& spec = field.spec;
   ImGui::AlignTextToFramePadding();
   wrapped(field.written.kind != Node::Kind::null ? ui.theme.text : ui.theme.faint, ui.fonts.body,
-          term_words(spec.name));
+          with_words(spec.name));
   if (!ImGui::IsItemHovered()) return;
   std::string words = say(spec.meaning);
   const std::string bounds = bounds_text(spec);

@@ -24,7 +24,7 @@ void set(Player& player, const std::string& part, const ParamSpec& spec, Node va
     if (!refused.empty()) return player.tell(refused, true);
     words = value_text(spec, read);
   }
-  words = part + ": " + term_words(spec.name) + " " + words;
+  words = part + ": " + with_words(spec.name) + " " + words;
   Session& session = player.session;
   if (player.levels.level() != nullptr)
     return session.set_value({"board", part, std::string(spec.name)}, std::move(value), words);
@@ -36,7 +36,7 @@ bool is_common(const ParamSpec& spec, bool is_called) {
   static constexpr std::array<std::string_view, 13> kCommon{"product",
                                                             "handling_time",
                                                             "idempotency_keys",
-                                                            "tries",
+                                                            "max_attempts",
                                                             "dead_letter_queue",
                                                             "requeue_after",
                                                             "prefetch",

@@ -10,7 +10,6 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
-#include "io/text/usual_terms.hpp"
 
 namespace ackboard {
 namespace {
@@ -106,9 +105,8 @@ bool Spot::expect(Node::Kind kind, std::string_view expected) const {
 }
 
 void Spot::complain_no_such(std::string_view noun, std::span<const std::string_view> right) const {
-  const std::string nearest = nearest_term(node.text, right);
-  complain("There is no " + std::string(noun) + " named " + in_quotes(node.text) +
-               in_usual_terms(hint(nearest, right)),
+  const std::string nearest = nearest_name(node.text, right);
+  complain("There is no " + std::string(noun) + " named " + in_quotes(node.text) + hint(nearest, right),
            nearest);
 }
 
@@ -118,16 +116,7 @@ void Spot::complain_name(const Member& member, std::string sentence, std::string
 
 void Spot::complain_unknown(const Member& member, std::span<const std::string_view> right) const {
   std::string nearest = nearest_name(member.name, right);
-  std::string expected = hint(nearest, right);
-  const bool is_part = path.starts_with("board.") && std::count(path.begin(), path.end(), '.') == 1;
-  if (is_part || path.ends_with("goals") || path.ends_with("expect")) {
-    for (const UsualKey& key : kUsualKeys) {
-      if (std::find(right.begin(), right.end(), key.usual) == right.end())
-        expected = with_usual_key(std::move(expected), key, '"');
-    }
-    nearest = nearest_term(member.name, right);
-  }
-  std::string sentence = "The name " + in_quotes(member.name) + " is unknown here" + expected;
+  std::string sentence = "The name " + in_quotes(member.name) + " is unknown here" + hint(nearest, right);
   complain_name(member, std::move(sentence), std::move(nearest));
 }
 

@@ -34,7 +34,7 @@ std::string effective_text(const PartDraft& part, std::string_view parameter) {
   const ParamSpec* spec = spec_named(part, parameter);
   if (spec == nullptr) return {};
   Value value = spec->get(part.params);
-  if (const ParamSpec* replicas = parameter == "workers" ? spec_named(part, "replicas") : nullptr)
+  if (const ParamSpec* replicas = parameter == "concurrency" ? spec_named(part, "replicas") : nullptr)
     value = std::get<std::int64_t>(value) * std::get<std::int64_t>(replicas->get(part.params));
   return value_text(*spec, value);
 }

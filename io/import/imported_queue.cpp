@@ -103,8 +103,8 @@ void add_queue_fields(ImportedQueue& imported) {
        numbers.visibility == 0 ? "1 ms stands for 0 s" : ""},
       {"time_to_live", seconds_json(numbers.retention), queue.retention},
       {"dead_letter_queue", choice_json(numbers.has_redrive), queue.redrive},
-      numbers.has_redrive == false ? Field{"tries", "\"unlimited\"", queue.redrive}
-                                   : Field{"tries", count_json(numbers.max_receives), queue.max_receives}};
+      numbers.has_redrive == false ? Field{"max_attempts", "\"unlimited\"", queue.redrive}
+                                   : Field{"max_attempts", count_json(numbers.max_receives), queue.max_receives}};
   if (Property kept = queue.dead_letter_retention; numbers.has_redrive != false) {
     if (kept.path.empty())
       kept = {Property::State::unresolved, "", queue.redrive.path, queue.redrive.place,
@@ -114,7 +114,7 @@ void add_queue_fields(ImportedQueue& imported) {
   }
   if (numbers.is_fifo != true) return;
   imported.fields.push_back(
-      {"known_by", choice_json(flag_in(queue.deduplicates_content, false), "\"content\"", "\"business_id\""),
+      {"deduplicate_by", choice_json(flag_in(queue.deduplicates_content, false), "\"content\"", "\"business_id\""),
        queue.deduplicates_content});
 }
 
@@ -122,12 +122,12 @@ Field concurrency_field(const ImportedConsumer& consumer) {
   const Property &maximum = consumer.mapping.max_concurrency,
                  &reserved = consumer.mapping.function.reserved_concurrency;
   const ConsumerNumbers& numbers = consumer.numbers;
-  if (!numbers.max_concurrency) return {"workers", "", maximum};
-  if (!numbers.reserved_concurrency) return {"workers", "", reserved};
+  if (!numbers.max_concurrency) return {"concurrency", "", maximum};
+  if (!numbers.reserved_concurrency) return {"concurrency", "", reserved};
   if (*numbers.reserved_concurrency < *numbers.max_concurrency)
-    return {"workers", count_json(numbers.reserved_concurrency), reserved};
-  if (*numbers.max_concurrency != kNoLimit) return {"workers", count_json(numbers.max_concurrency), maximum};
-  return {"workers", count_json(kFirstConcurrency), maximum, "Lambda starts with 5 and adds more under load"};
+    return {"concurrency", count_json(numbers.reserved_concurrency), reserved};
+  if (*numbers.max_concurrency != kNoLimit) return {"concurrency", count_json(numbers.max_concurrency), maximum};
+  return {"concurrency", count_json(kFirstConcurrency), maximum, "Lambda starts with 5 and adds more under load"};
 }
 
 ImportedConsumer consumer_of(Mapping given) {
@@ -144,7 +144,7 @@ ImportedConsumer consumer_of(Mapping given) {
                           number_in(mapping.function.reserved_concurrency, kReservedRule)};
   consumer.fields = {{"timeout", seconds_json(numbers.timeout), mapping.function.timeout},
                      {"batch", count_json(numbers.batch), mapping.batch},
-                     {"lists_failures", choice_json(numbers.reports_failures), mapping.reports_failures,
+                     {"partial_batch_response", choice_json(numbers.reports_failures), mapping.reports_failures,
                       numbers.reports_failures == true ? "your code must return batchItemFailures" : ""},
                      concurrency_field(consumer)};
   return consumer;

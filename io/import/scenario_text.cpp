@@ -7,7 +7,6 @@
 #include "io/scenario/scenario.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/text/usual_terms.hpp"
 
 namespace ackboard::infra {
 namespace {
@@ -37,10 +36,10 @@ struct Row {
 
 std::vector<Row> rows_of(const std::string& file, const ImportedPart& part, std::vector<Row> first) {
   for (const Field& field : part.fields) {
-    // "tries" already says that there is no redrive policy, and `check` would call this one pointless.
+    // "max_attempts" already says that there is no redrive policy, and `check` would call this one pointless.
     if (field.parameter == "dead_letter_queue" && field.json == "false") continue;
-    first.push_back({usual_key(field.parameter, KeyScope::worker),
-                     field.json.empty() ? "\"open\"" : field.json, source_text(file, field)});
+    first.push_back(
+        {field.parameter, field.json.empty() ? "\"open\"" : field.json, source_text(file, field)});
   }
   return first;
 }
@@ -68,7 +67,7 @@ std::string consumer_text(const std::string& file, const ImportedConsumer& consu
       rows_of(file, consumer, {{"kind", "\"worker\"", ""}, {"product", "\"aws-lambda\"", ""}});
   for (const Field& field : consumer.fields) {
     const std::int64_t workers = parse_amount(Quantity::count, field.json).value.value_or(0);
-    if (field.parameter != "workers" || workers <= kWorkersOfOneCpu) continue;
+    if (field.parameter != "concurrency" || workers <= kWorkersOfOneCpu) continue;
     rows.push_back({"vcpu", std::to_string((workers + kWorkersOfOneCpu - 1) / kWorkersOfOneCpu),
                     "The simulator runs at most 50 workers on each."});
   }

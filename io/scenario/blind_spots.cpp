@@ -10,7 +10,6 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/parts/effect_layout.hpp"
 #include "sim/parts/effect_notes.hpp"
@@ -77,13 +76,13 @@ struct IgnorableLimit {
   IgnoredLimit::On on;
 };
 constexpr IgnorableLimit kIgnorableLimits[] = {
-    {"tries", IgnoredLimit::On::attempts},
+    {"max_attempts", IgnoredLimit::On::attempts},
     {"gives_up_after", IgnoredLimit::On::attempts},
     {"lease", IgnoredLimit::On::time_unacknowledged},
     {"ack_timeout", IgnoredLimit::On::time_unacknowledged},
     {"response_timeout", IgnoredLimit::On::time_unacknowledged},
     {"poll_timeout", IgnoredLimit::On::time_unacknowledged},
-    {"unsettled_limit", IgnoredLimit::On::messages_in_flight},
+    {"max_in_flight", IgnoredLimit::On::messages_in_flight},
     {"length_limit", IgnoredLimit::On::queue_length},
 };
 
@@ -150,8 +149,7 @@ std::vector<IgnoredLimit> ignored_limits_of(const Variant& variant, const std::v
       const Value value = spec.get(part.params);
       if (why.empty() || value == Value{} || option_number(value) == INT64_MAX) continue;
       limits.push_back({kind->on, PartId{static_cast<std::uint16_t>(at)}, option_number(value),
-                        usual_key(path, KeyScope::part) + " of " + value_text(spec, value),
-                        in_usual_terms(said(why))});
+                        path + " of " + value_text(spec, value), said(why)});
     }
   }
   return limits;

@@ -11,9 +11,9 @@
 #include "io/scenario/preset_calls.hpp"
 #include "io/scenario/problem_origins.hpp"
 #include "io/text/nearest.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/param.hpp"
 #include "sim/parts/consumer.hpp"
@@ -37,8 +37,7 @@ std::vector<std::string_view> right_names(std::span<const ParamSpec> specs, std:
 // The places that have a parameter of this name, or one that a product calls so: "the worker", "a link".
 std::vector<std::string> owners_of_param(const std::string& name) {
   const auto has_it = [&name](std::span<const ParamSpec> specs) {
-    return find_spec(specs, name) != nullptr ||
-           find_spec(specs, stored_key(name, KeyScope::worker)) != nullptr ||
+    return find_spec(specs, current_name(name, NameScope::part)) != nullptr ||
            std::any_of(their_words().begin(), their_words().end(), [&](const TheirWord& word) {
              return word.theirs == name && find_spec(specs, word.ours) != nullptr;
            });
@@ -47,7 +46,7 @@ std::vector<std::string> owners_of_param(const std::string& name) {
   for (const PartKind* kind : part_kinds()) {
     // A provider has the worker's parameters only because it can host a handler.
     if (kind->can_be_called && has_it(find_part_kind("worker")->params())) continue;
-    if (has_it(kind->params())) owners.push_back("the " + std::string(usual_name(kind->name)));
+    if (has_it(kind->params())) owners.push_back("the " + std::string(kind->name));
   }
   if (has_it(link_params())) owners.emplace_back("a link");
   return owners;
@@ -56,7 +55,7 @@ std::vector<std::string> owners_of_param(const std::string& name) {
 void complain_unknown_param(const Spot& object, const Member& member,
                             std::span<const std::string_view> right) {
   const std::vector<std::string> owners = owners_of_param(member.name);
-  if (owners.empty() || object.path.starts_with("faults") || !nearest_term(member.name, right).empty())
+  if (owners.empty() || object.path.starts_with("faults") || !nearest_name(member.name, right).empty())
     return object.complain_unknown(member, right);
   object.complain_name(member, "The name " + in_quotes(member.name) + " is unknown here; it belongs to " +
                                    alternatives(owners) + '.');

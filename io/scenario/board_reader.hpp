@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "io/document/spot.hpp"
-#include "io/text/usual_terms.hpp"
 #include "sim/board.hpp"
 #include "sim/catalog.hpp"
 #include "sim/shared_list.hpp"
@@ -53,11 +52,11 @@ const Kind* read_kind(const Spot& object, std::string_view noun, std::span<const
     return nullptr;
   }
   if (!kind) {
-    object.complain("\"kind\" is missing; expected " + in_usual_terms(choice_text(names)) + '.');
+    object.complain("\"kind\" is missing; expected " + choice_text(names) + '.');
     return nullptr;
   }
   if (kind->node.kind != Node::Kind::string) {
-    kind->complain_expected(in_usual_terms(choice_text(names)));
+    kind->complain_expected(choice_text(names));
     return nullptr;
   }
   for (const Kind* candidate : kinds) {

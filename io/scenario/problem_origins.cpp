@@ -297,9 +297,9 @@ std::vector<Problem*> gone(std::vector<Problem*>& strays, const std::vector<Prob
 
 Node changed(const Node& base, const Node& patch, std::span<const Setting> settings,
              std::vector<Problem>& problems) {
-  Node document = merge_patch(base, patch);
+  Node document = merge_patch(with_keys_of_new_kinds(base, patch), patch);
   for (const auto& [path, text] : settings) {
-    if (auto problem = set_text(document, stored_path(document, path), text))
+    if (auto problem = set_text(document, current_path(document, path), text))
       problems.push_back(std::move(*problem));
     WrittenKeys().standardize(document, problems);
   }

@@ -37,9 +37,8 @@ class ScenarioReader {
  public:
   ScenarioReader(Node root, ReadOptions options) : root_(std::move(root)), options_(std::move(options)) {
     for (Setting& setting : options_.set) {
-      const std::string written = std::exchange(setting.first, stored_path(root_, setting.first));
+      const std::string written = std::exchange(setting.first, current_path(root_, setting.first));
       written_paths_[setting.first] = written;
-      setting.second = with_current_part_names(root_, setting.second);
     }
   }
 
@@ -96,11 +95,11 @@ class ScenarioReader {
  private:
   // Spells the paths of --set as the user did.
   void restore_settings(Problem& problem) const {
-    for (const auto& [stored, written] : written_paths_) {
-      const std::size_t at = problem.message.find(stored + '=');
+    for (const auto& [current, written] : written_paths_) {
+      const std::size_t at = problem.message.find(current + '=');
       if (at == std::string::npos) continue;
-      problem.message.replace(at, stored.size(), written);
-      if (problem.path == stored) problem.path = written;
+      problem.message.replace(at, current.size(), written);
+      if (problem.path == current) problem.path = written;
     }
   }
 
@@ -110,7 +109,7 @@ class ScenarioReader {
       const std::string_view first = std::string_view(path).substr(0, path.find('.'));
       if (is_one_of(variable_members(), first)) continue;
       auto problem = is_one_of(scenario_members(), first) ? unknown_variant(path) : unknown_path(path, first);
-      if (!problem) problem = set_text(root_, stored_path(root_, path), text);
+      if (!problem) problem = set_text(root_, current_path(root_, path), text);
       keys.standardize(root_, problems);
       if (problem) problems.push_back(std::move(*problem));
     }
@@ -365,7 +364,7 @@ class ScenarioReader {
 
   Node root_;
   ReadOptions options_;
-  std::map<std::string, std::string> written_paths_;  // of --set, by stored path
+  std::map<std::string, std::string> written_paths_;  // of --set, by current path
   ProblemList problems_;
   NoteCollector notes_;
   std::vector<std::string> unswitched_;

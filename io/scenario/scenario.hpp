@@ -31,9 +31,9 @@ inline constexpr const char* kSignOfImport = "Imported from ";
 struct VariantHead {
   std::string name;          // "default" in a file without variants
   std::string label;         // for people; the variant's name if the file gives none
-  bool expect_miss = false;  // it is there to fail: "expect": "miss"
+  bool expect_miss = false;  // it is there to fail: "expect": "fail"
   std::vector<const MeasureKind*>
-      expected_misses{};           // of {"miss": ["duplicates"]}: these at least; empty: any
+      expected_misses{};           // of {"fail": ["duplicates"]}: these at least; empty: any
   std::string label_in_file{};     // set if --set may have changed `label`; test names keep this one
   std::string switch_arguments{};  // " --id-check on" selects it again; empty for a variant of the file
   std::string switched_from{};     // the variant of the file that was switched; empty for its base board

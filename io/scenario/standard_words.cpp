@@ -10,10 +10,9 @@
 #include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
-#include "io/scenario/cdk_names.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/spelling.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
 #include "sim/fault.hpp"
 #include "sim/handler.hpp"
@@ -48,7 +47,7 @@ Vocabularies make_vocabularies() {
   for (const FaultKind* kind : fault_kinds()) add_choices(all.fault, kind->params());
   all.step["step"] = names_of(written_step_kinds());
   for (const StepKind* kind : written_step_kinds()) add_choices(all.step, step_params(*kind));
-  all.variant["expect"] = {"meet", "miss"};
+  all.variant["expect"] = {"pass", "fail", "meet", "miss"};
   return all;
 }
 
@@ -57,16 +56,20 @@ const Vocabularies& vocabularies() {
   return all;
 }
 
-void standardize_string(Node& value, std::span<const std::string_view> words) {
+// current_name() or report_name().
+using Naming = std::string (*)(std::string_view, NameScope);
+
+void spell_string(Node& value, std::span<const std::string_view> words, Naming naming, NameScope scope) {
   if (value.kind != Node::Kind::string) return;
-  if (const auto word = standard_word(value.text, words)) value.text = *word;
+  if (const auto word = standard_word(value.text, words)) value.text = naming(*word, scope);
 }
 
-void standardize_object(Node& object, const Vocabulary& vocabulary) {
+void spell_object(Node& object, const Vocabulary& vocabulary, Naming naming,
+                  NameScope scope = NameScope::word) {
   if (object.members.empty()) return;
   for (Member& member : object.members.own()) {
     const auto words = vocabulary.find(member.name);
-    if (words != vocabulary.end()) standardize_string(member.value, words->second);
+    if (words != vocabulary.end()) spell_string(member.value, words->second, naming, scope);
   }
 }
 
@@ -82,24 +85,29 @@ void for_each_child(Node& owner, std::string_view key, const Visit& visit) {
   }
 }
 
-// Standardizes the members that a scenario and a variant have in common.
-void standardize_board(Node& document) {
+// `document` is the scenario or one of its variants.
+void spell_words(Node& document, Naming naming) {
   const Vocabularies& words = vocabularies();
   for_each_child(document, "board", [&](Node& part) {
-    standardize_object(part, words.part);
+    spell_object(part, words.part, naming);
     for (const std::string_view list : {"handler", "on_giving_up"})
       for_each_child(part, list, [&](Node& step) {
-        standardize_string(step, words.step.at("step"));
-        standardize_object(step, words.step);
+        spell_string(step, words.step.at("step"), naming, NameScope::word);
+        spell_object(step, words.step, naming);
       });
   });
-  for_each_child(document, "links", [&](Node& link) { standardize_object(link, words.link); });
+  for_each_child(document, "links", [&](Node& link) { spell_object(link, words.link, naming); });
   for (const std::string_view key : {"faults", "more_faults"})
-    for_each_child(document, key, [&](Node& fault) { standardize_object(fault, words.fault); });
-  if (Node* const search = document.find("search")) standardize_object(*search, words.variant);
+    for_each_child(document, key, [&](Node& fault) { spell_object(fault, words.fault, naming); });
+  if (Node* const search = document.find("search"))
+    spell_object(*search, words.variant, naming, NameScope::expect);
+  for_each_child(document, "variants", [&](Node& variant) {
+    spell_object(variant, words.variant, naming, NameScope::expect);
+    spell_words(variant, naming);
+  });
 }
 
-using ScopeVisitor = std::function<void(Node& object, KeyScope scope, const std::string& path)>;
+using ScopeVisitor = std::function<void(Node& object, NameScope scope, const std::string& path)>;
 using KindsOfParts = std::map<std::string, std::string>;
 
 // A part that the file's own board lacks has the kind that the first variant gives it.
@@ -115,114 +123,121 @@ KindsOfParts kinds_of_parts(const Node& scenario) {
   return kinds;
 }
 
-// `owner` is the scenario, a variant, or the "search" of either.
+// `owner` is the scenario, a variant, the "search" of either, or the "par" of a level.
 void visit_scopes(Node& owner, const std::string& path, const KindsOfParts& kinds,
                   const ScopeVisitor& visit) {
   for (Member& part : members_at(owner, "board")) {
     std::string kind = text_at(part.value, "kind");
     if (kind.empty() && kinds.contains(part.name)) kind = kinds.at(part.name);
-    visit(part.value, is_spelling_of(kind, "worker") ? KeyScope::worker : KeyScope::part,
-          longer_path(longer_path(path, "board"), part.name));
+    visit(part.value, scope_of_part(kind), longer_path(longer_path(path, "board"), part.name));
   }
-  if (Node* goals = owner.find("goals")) visit(*goals, KeyScope::goals, longer_path(path, "goals"));
-  if (Node* expect = owner.find("expect")) visit(*expect, KeyScope::expect, longer_path(path, "expect"));
-  if (Node* search = owner.find("search")) visit_scopes(*search, longer_path(path, "search"), kinds, visit);
+  if (Node* goals = owner.find("goals")) visit(*goals, NameScope::measure, longer_path(path, "goals"));
+  if (Node* expect = owner.find("expect")) visit(*expect, NameScope::expect, longer_path(path, "expect"));
+  for (const char* name : {"search", "level", "par"}) {
+    if (Node* inner = owner.find(name)) visit_scopes(*inner, longer_path(path, name), kinds, visit);
+  }
   for (Member& variant : members_at(owner, "variants"))
     visit_scopes(variant.value, longer_path("variants", variant.name), kinds, visit);
+}
+
+// Returns "queue.lease" for "variants.a.board.queue.lease".
+std::string owner_and_key(const std::string& path) {
+  const std::size_t last = path.rfind('.');
+  return last == std::string::npos || last == 0 ? path : path.substr(path.rfind('.', last - 1) + 1);
 }
 
 }  // namespace
 
 void WrittenKeys::standardize(Node& scenario, std::vector<Problem>& problems) {
-  visit_scopes(
-      scenario, "", kinds_of_parts(scenario), [&](Node& object, KeyScope scope, const std::string& path) {
-        for (std::size_t at = object.members.size(); at-- > 0;) {
-          const std::string written = object.members[at].name, stored = stored_key(written, scope);
-          if (stored == written || written.find('.') != std::string::npos) continue;
-          const Place place = object.members[at].place;
-          if (object.find(stored) == nullptr) {
-            usual_[place] = written;
-            object.members.own()[at].name = stored;
-            continue;
-          }
-          const std::string both = "This is another name for `" + stored + "`, which is set too";
-          if (place == Place{}) {
-            problems.push_back({place, longer_path(path, written), both + "; remove one.", ""});
-          } else {
-            notes_.push_back({place, longer_path(path, written), both + ", so this value is ignored.", ""});
-          }
-          set_member(object, written, {});
-        }
-      });
+  visit_scopes(scenario, "", kinds_of_parts(scenario),
+               [&](Node& object, NameScope scope, const std::string& path) {
+                 for (std::size_t at = 0; at < object.members.size(); ++at) {
+                   const std::string older = object.members[at].name, name = current_name(older, scope);
+                   if (name == older || older.find('.') != std::string::npos) continue;
+                   const Place place = object.members[at].place;
+                   const auto other = std::find_if(object.members.begin(), object.members.end(),
+                                                   [&name](const Member& each) { return each.name == name; });
+                   if (other != object.members.end()) {
+                     const std::string both = "This is another name for `" + older + "`, which is set too";
+                     if (other->place == Place{}) {
+                       problems.push_back({Place{}, longer_path(path, name), both + "; remove one.", ""});
+                     } else {
+                       notes_.push_back(
+                           {other->place, longer_path(path, name), both + ", so this value is ignored.", ""});
+                     }
+                     if (static_cast<std::size_t>(other - object.members.begin()) < at) --at;
+                     set_member(object, name, {});
+                   }
+                   object.members.own()[at].name = name;
+                   if (place != Place{}) places_.insert(place);
+                   older_[owner_and_key(longer_path(path, name))] = older;
+                 }
+               });
 }
 
 void WrittenKeys::restore(Node& scenario) const {
-  if (usual_.empty()) return;
+  if (places_.empty()) return;
   visit_scopes(scenario, "", kinds_of_parts(scenario),
-               [this](Node& object, KeyScope scope, const std::string&) {
+               [this](Node& object, NameScope scope, const std::string&) {
                  for (Member& member : object.members.own()) {
-                   if (member.place == Place{} || usual_.contains(member.place))
-                     member.name = usual_key(member.name, scope);
+                   if (places_.contains(member.place)) member.name = report_name(member.name, scope);
                  }
                });
 }
 
 void WrittenKeys::restore(std::vector<Problem>& problems) const {
-  for (const UsualKey& key : kUsualKeys) {
-    if (std::none_of(usual_.begin(), usual_.end(),
-                     [&key](const auto& each) { return each.second == key.usual; }))
-      continue;
-    const std::string end = "." + std::string(key.stored);
-    for (Problem& problem : problems) {
-      if (!problem.path.ends_with(end) || problem.path.ends_with("board" + end)) continue;
-      problem.path = usual_key(problem.path, key.scope);
-      problem.message = with_usual_key(problem.message, key, '"');
-    }
+  for (Problem& problem : problems) {
+    const auto written = older_.find(owner_and_key(problem.path));
+    if (written != older_.end())
+      problem.path = problem.path.substr(0, problem.path.rfind('.') + 1) + written->second;
   }
 }
 
-void use_usual_terms(Node& scenario) {
-  visit_scopes(scenario, "", kinds_of_parts(scenario), [](Node& object, KeyScope scope, const std::string&) {
-    for (Member& member : object.members.own()) {
-      member.name = usual_key(member.name, scope);
-      if (member.name == kKindMember) member.value.text = std::string(usual_name(member.value.text));
-    }
-  });
+Node with_keys_of_new_kinds(Node base, const Node& patch) {
+  for (const Member& changed : node_at(patch, "board").members) {
+    const std::string kind = text_at(changed.value, "kind");
+    const std::string old_kind = text_at(node_at(node_at(base, "board"), changed.name), "kind");
+    if (kind.empty() || old_kind.empty() || scope_of_part(kind) == scope_of_part(old_kind)) continue;
+    for (Member& member : base.find("board")->find(changed.name)->members.own())
+      member.name = current_name(report_name(member.name, scope_of_part(old_kind)), scope_of_part(kind));
+  }
+  return base;
 }
 
-std::string with_current_part_names(const Node& scenario, std::string_view text) {
-  std::optional<KindsOfParts> parts;  // few texts need them
-  return with_short_cdk_names(text, [&](const std::string& name) {
-    if (!parts) parts = kinds_of_parts(scenario);
-    return parts->contains(name);
-  });
-}
-
-std::string stored_path(const Node& scenario, const std::string& written) {
-  std::string path = with_current_part_names(scenario, written);
+std::string current_path(const Node& scenario, const std::string& path) {
   // A document that has only this path shows in which scope it ends.
   Node probe = empty_node(Node::Kind::object);
   if (set_path(probe, path, {})) return path;
-  std::string stored = path;
-  visit_scopes(probe, "", kinds_of_parts(scenario), [&](Node&, KeyScope scope, const std::string& owner) {
-    if (owner == path.substr(0, path.rfind('.'))) stored = stored_key(path, scope);
+  std::string current = path;
+  visit_scopes(probe, "", kinds_of_parts(scenario), [&](Node&, NameScope scope, const std::string& owner) {
+    if (owner == path.substr(0, path.rfind('.'))) current = current_name(path, scope);
   });
-  return stored;
+  return current;
 }
 
-void standardize_words(Node& scenario) {
-  standardize_board(scenario);
-  for_each_child(scenario, "variants", [](Node& variant) {
-    standardize_object(variant, vocabularies().variant);
-    standardize_board(variant);
+void standardize_words(Node& scenario) { spell_words(scenario, current_name); }
+
+void standardize(Node& scenario, std::vector<Problem>& problems) {
+  standardize_words(scenario);
+  WrittenKeys().standardize(scenario, problems);
+}
+
+Node scenario_in_report(Node scenario) {
+  visit_scopes(scenario, "", kinds_of_parts(scenario), [](Node& object, NameScope scope, const std::string&) {
+    for (Member& member : object.members.own()) member.name = report_name(member.name, scope);
   });
+  spell_words(scenario, report_name);
+  return scenario;
+}
+
+Node fault_in_report(Node fault) {
+  spell_object(fault, vocabularies().fault, report_name);
+  return fault;
 }
 
 ParsedDocument parse_scenario_document(std::string_view text) {
   ParsedDocument document = parse_document(text);
-  if (!document.root) return document;
-  standardize_words(*document.root);
-  WrittenKeys().standardize(*document.root, document.problems);
+  if (document.root) standardize(*document.root, document.problems);
   return document;
 }
 

@@ -3,7 +3,10 @@
 #pragma once
 
 #include <map>
+#include <set>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "io/document/document.hpp"
 
@@ -13,34 +16,38 @@ namespace ackboard {
 // that matches nothing is left for the reader to report. Positions do not change.
 void standardize_words(Node& scenario);
 
-// Remembers where a file used a usual term, so that errors and edits can use it too.
+// Remembers where a file has the older name of a key, so that errors point to it and edits keep it.
 class WrittenKeys {
  public:
-  // Gives each key its stored spelling. If a file has a key under both names, the stored name wins, because a
-  // script may have added it to a generated file. In a value of --set, that is an error.
+  // Gives each key its current name. If a file has a key under both names, the older name wins, as it did
+  // when the file was stored. In a value of --set, that is an error.
   void standardize(Node& scenario, std::vector<Problem>& problems);
 
-  // Gives each key its written spelling again. A new key gets the usual term if the file uses any.
+  // Gives each key the name that the file has for it. A new key keeps its current name.
   void restore(Node& scenario) const;
   void restore(std::vector<Problem>& problems) const;
 
-  // One note for each value that lost to its stored name.
+  // One note for each value that lost to its older name.
   [[nodiscard]] const std::vector<Problem>& notes() const { return notes_; }
 
  private:
   std::vector<Problem> notes_;
-  std::map<Place, std::string> usual_;
+  std::set<Place> places_;
+  std::map<std::string, std::string> older_;  // "tries" for "queue.max_attempts"
 };
 
-// Gives the keys and the kinds of parts the terms that the manual uses, such as "max_attempts" and
-// "producer".
-void use_usual_terms(Node& scenario);
+// Standardizes the words and the keys of a scenario.
+void standardize(Node& scenario, std::vector<Problem>& problems);
 
-// Replaces the former names of imported parts (cdk_names.hpp) in a path or value of --set.
-std::string with_current_part_names(const Node& scenario, std::string_view text);
+// A variant may turn a worker into a provider, or back. Its "concurrency" is then the provider's "workers".
+Node with_keys_of_new_kinds(Node base, const Node& patch);
 
-// The dotted path of --set, with the stored spelling of its part and key.
-std::string stored_path(const Node& scenario, const std::string& written);
+// Returns the dotted path of --set with the current name of its key.
+std::string current_path(const Node& scenario, const std::string& path);
+
+// These functions return a standardized scenario or fault with the older names, for a JSON report.
+Node scenario_in_report(Node scenario);
+Node fault_in_report(Node fault);
 
 // Parses a text, and standardizes its words and keys. Use it for every text that may be a scenario.
 ParsedDocument parse_scenario_document(std::string_view text);

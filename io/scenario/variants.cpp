@@ -10,9 +10,9 @@
 #include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/text/nearest.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/text/usual_terms.hpp"
 
 namespace ackboard {
 namespace {
@@ -37,7 +37,7 @@ void check_version(const Spot& document) {
 
 const MeasureKind* read_measure_name(const Spot& spot) {
   if (!spot.expect(Node::Kind::string, "the name of a measure")) return nullptr;
-  const MeasureKind* measure = find_measure_kind(stored_key(spot.node.text, KeyScope::goals));
+  const MeasureKind* measure = measure_named(spot.node.text);
   if (measure == nullptr) spot.complain_no_such("measure", names_of(measure_kinds()));
   return measure;
 }
@@ -197,20 +197,20 @@ VariantPatch base_patch(const std::string& label) {
 }
 
 void read_expectation(const Spot& owner, VariantHead& head) {
-  static constexpr std::string_view kExpectations[] = {"pass", "fail", "meet", "miss"};
-  static constexpr std::string_view kMiss[] = {"miss"};
+  static constexpr std::string_view kExpectations[] = {"pass", "fail"};
+  static constexpr std::string_view kFail[] = {"fail"};
   const std::optional<Spot> expect = owner.find("expect");
   if (!expect) return;
   const std::string form = R"("pass" or "fail", or the goal that must fail: {"fail": "duplicates"})";
   if (expect->node.kind != Node::Kind::object) {
     if (!expect->expect(Node::Kind::string, form)) return;
-    head.expect_miss = expect->node.text == "miss";
+    head.expect_miss = expect->node.text == "fail";
     if (!is_one_of(kExpectations, expect->node.text))
       expect->complain_expected(form, nearest_name(expect->node.text, kExpectations));
     return;
   }
-  expect->refuse_others(kMiss);
-  const std::optional<Spot> missed = expect->find("miss");
+  expect->refuse_others(kFail);
+  const std::optional<Spot> missed = expect->find("fail");
   if (!missed) return expect->complain("\"fail\" is missing; expected " + form + '.');
   head.expect_miss = true;
   const bool is_list = missed->node.kind == Node::Kind::array;

@@ -37,7 +37,7 @@ struct VariantPatch : VariantHead {
 // The variant "default", which changes nothing.
 VariantPatch base_patch(const std::string& label);
 
-// Reads the member "expect" of `owner`, if it has one: "meet", "miss", or {"miss": "duplicates"}.
+// Reads the member "expect" of `owner`, if it has one: "pass", "fail", or {"fail": "duplicates"}.
 void read_expectation(const Spot& owner, VariantHead& head);
 
 // In the order of the file. Without any: one named "default" that changes nothing and is labelled with the

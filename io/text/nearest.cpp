@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "io/text/older_names.hpp"
 #include "io/text/spelling.hpp"
-#include "io/text/usual_terms.hpp"
 
 namespace ackboard {
 namespace {
@@ -72,9 +72,8 @@ constexpr TheirWord kTheirWords[] = {
     {"nack", "requeue"},
     {"basic.nack", "on_failure"},
     {"reject", "on_failure"},
-    {"reject", "refuse"},
-    {"dead_letter", "refuse"},
-    {"discard", "refuse"},
+    {"dead_letter", "reject"},
+    {"discard", "reject"},
     {"basic.reject", "on_failure"},
     {"requeue", "on_failure"},
     {"visibility_timeout", "lease"},
@@ -89,12 +88,12 @@ constexpr TheirWord kTheirWords[] = {
     {"enable_auto_commit", "commit_every"},
     {"auto_offset_reset", "begins_at"},
     {"heartbeat", "renew_every"},
-    {"max_receive_count", "tries"},
-    {"delivery_limit", "tries"},
-    {"max_deliver", "tries"},
-    {"max_delivery_attempts", "tries"},
-    {"max_delivery_count", "tries"},
-    {"retries", "tries"},
+    {"max_receive_count", "max_attempts"},
+    {"delivery_limit", "max_attempts"},
+    {"max_deliver", "max_attempts"},
+    {"max_delivery_attempts", "max_attempts"},
+    {"max_delivery_count", "max_attempts"},
+    {"retries", "max_attempts"},
     {"retries", "requests"},
     {"max_retries", "requests"},
     {"dlq", "dead_letter_queue"},
@@ -111,10 +110,10 @@ constexpr TheirWord kTheirWords[] = {
     {"max_messages", "prefetch"},
     {"batch_size", "batch"},
     {"max_number_of_messages", "batch"},
-    {"report_batch_item_failures", "lists_failures"},
-    {"batch_item_failures", "lists_failures"},
-    {"concurrency", "workers"},
-    {"threads", "workers"},
+    {"report_batch_item_failures", "partial_batch_response"},
+    {"batch_item_failures", "partial_batch_response"},
+    {"threads", "workers"},  // of a provider, whose "concurrency" is a limit on requests
+    {"threads", "concurrency"},
     {"instances", "replicas"},
     {"pods", "replicas"},
     {"publisher_confirms", "confirms"},
@@ -130,9 +129,8 @@ constexpr TheirWord kTheirWords[] = {
     {"consumer", "worker"},
     {"lambda", "worker"},
     {"function", "worker"},
-    {"producer", "users"},
-    {"publisher", "users"},
-    {"client", "users"},
+    {"publisher", "producer"},
+    {"client", "producer"},
     {"rabbitmq", "broker"},
     {"rabbitmq", "amqp"},
     {"sqs", "broker"},
@@ -148,7 +146,7 @@ constexpr TheirWord kTheirWords[] = {
     {"restart", "crash"},
     {"partition", "disconnect"},
     {"drop", "lose"},
-    {"drop", "refuse"},
+    {"drop", "reject"},
     {"delay", "slow"},
     {"latency", "slow"},
     {"timeout", "slow"},
@@ -243,19 +241,12 @@ std::string nearest_name(std::string_view wrong, std::span<const std::string_vie
     least = distance;
     nearest = candidate;
   }
-  for (const UsualKey& key : kUsualKeys) {
-    if (is_known || key.usual == wrong || std::count(candidates.begin(), candidates.end(), key.stored) == 0)
-      continue;
-    if (cost(name, simplified(key.usual)) < std::min(least, kPrefixCost)) return std::string(key.usual);
+  for (const OlderName& row : older_names()) {
+    if (is_known || std::count(candidates.begin(), candidates.end(), row.name) == 0) continue;
+    if (cost(name, simplified(row.older)) < std::min(least, kPrefixCost)) return std::string(row.name);
   }
   if (nearest.empty() && !is_known) nearest = translated_typo(name, candidates);
   return std::string(nearest.empty() && !is_known ? only_name_ending_in(wrong, candidates) : nearest);
-}
-
-std::string nearest_term(std::string_view wrong, std::span<const std::string_view> stored) {
-  std::vector<std::string_view> both(stored.begin(), stored.end());
-  for (const std::string_view name : stored) both.push_back(usual_name(name));
-  return std::string(usual_name(nearest_name(wrong, both)));
 }
 
 }  // namespace ackboard

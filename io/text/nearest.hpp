@@ -13,8 +13,6 @@ namespace ackboard {
 // first one. A word of a broker or a provider leads to ours, and never to one that is only spelled like it:
 // "visibility_timeout" to "lease", "nack" not to "ack".
 std::string nearest_name(std::string_view wrong, std::span<const std::string_view> candidates);
-// Finds the nearest key, kind or choice under either of its names, and returns the usual one.
-std::string nearest_term(std::string_view wrong, std::span<const std::string_view> stored);
 
 // What others call it, and what we do.
 struct TheirWord {

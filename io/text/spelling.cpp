@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
-#include "io/text/usual_terms.hpp"
 
 namespace ackboard {
 namespace {
@@ -95,7 +95,9 @@ std::optional<std::string> after_word(std::string_view text, std::string_view wo
 std::span<const OtherSpelling> other_spellings() {
   static const std::vector<OtherSpelling> all = [] {
     std::vector<OtherSpelling> spellings(std::begin(kOtherSpellings), std::end(kOtherSpellings));
-    for (const UsualKey& word : kUsualWords) spellings.push_back({word.usual, word.stored});
+    for (const OlderName& row : older_names()) {
+      if (row.scope == NameScope::word) spellings.push_back({row.older, row.name});
+    }
     return spellings;
   }();
   return all;

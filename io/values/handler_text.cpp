@@ -252,7 +252,7 @@ const StepMember kStepMembers[] = {
     {{.name = "on_422",
       .type = ParamType::choice,
       .meaning = "What to do on 422: this key was used with a different amount.",
-      .unset = "refuse",
+      .unset = "reject",
       .choices = after_answer_names()},
      calls,
      kOnlyKeyedCalls,

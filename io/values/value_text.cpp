@@ -7,7 +7,6 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
 
 namespace ackboard {
@@ -25,8 +24,7 @@ std::optional<Value> read_choice(const ParamSpec& spec, const Spot& spot) {
   for (std::size_t at = 0; at < spec.choices.size(); ++at) {
     if (is_string && spec.choices[at] == spot.node.text) return Value{static_cast<std::int64_t>(at)};
   }
-  spot.complain_expected(in_usual_terms(form_text(spec)),
-                         is_string ? nearest_term(spot.node.text, spec.choices) : "");
+  spot.complain_expected(form_text(spec), is_string ? nearest_name(spot.node.text, spec.choices) : "");
   return std::nullopt;
 }
 

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "levels/level/level.hpp"
@@ -62,7 +63,7 @@ constexpr std::string_view kDamaged =
 Json json_of(const HandlerStep& step) {
   Json stated = Json::object();
   const auto add = [&](const char* name, const auto& value, std::span<const std::string_view> words) {
-    if (value) stated[name] = std::string(words[static_cast<std::size_t>(*value)]);
+    if (value) stated[name] = report_name(words[static_cast<std::size_t>(*value)], NameScope::word);
   };
   if (!step.name.empty()) stated["name"] = step.name;
   if (!step.to.empty()) stated["to"] = step.to;
@@ -100,7 +101,7 @@ Json json_of(const ParamSpec& spec, const Value& value) {
   if (const auto* duration = std::get_if<Duration>(&value)) return duration->count();
   if (const auto* number = std::get_if<std::int64_t>(&value)) {
     if (spec.type != ParamType::choice) return *number;
-    return std::string(spec.choices[static_cast<std::size_t>(*number)]);
+    return report_name(spec.choices[static_cast<std::size_t>(*number)], NameScope::word);
   }
   const auto* handler = std::get_if<Handler>(&value);
   if (handler == nullptr) return nullptr;
@@ -157,7 +158,7 @@ std::optional<Changes> changes_of(const Level& level, const Json& values) {
   std::size_t known = 0;
   for (std::size_t at = 0; at < level.lesson.may_change.size(); ++at) {
     const ChangeRule& rule = level.lesson.may_change[at];
-    const auto found = values.find(rule.path);
+    const auto found = values.find(report_path(level, rule));
     if (found == values.end()) continue;
     ++known;
     std::optional<Value> value = value_of(rule, *found);
@@ -182,7 +183,7 @@ std::string board_code(const Level& level, const Changes& changes) {
   Json values = Json::object();
   for (const Change& change : changes) {
     const ChangeRule& rule = level.lesson.may_change[change.rule];
-    values[rule.path] = json_of(*rule.spec, change.value);
+    values[report_path(level, rule)] = json_of(*rule.spec, change.value);
   }
   // Without changes, only the name can tell a retired level from the level that replaced it.
   const std::string& name = changes.empty() ? level.name : level.original_name;

@@ -9,6 +9,7 @@
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/text/nearest.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/values/value_parts.hpp"
 #include "io/values/value_text.hpp"
@@ -75,11 +76,11 @@ class PathReader {
       rules_.complain_name(member, "Expected the path of a parameter, such as \"board.payments.prefetch\".");
       return false;
     }
-    rule.path = path;
     rule.part = path.substr(first + 1, last - first - 1);
     const PartKind* kind = find_kind(member, rule.part);
     if (kind == nullptr) return false;
-    rule.spec = find_param(*kind, path.substr(last + 1));
+    rule.path = current_name(path, scope_of_part(kind->name));
+    rule.spec = find_param(*kind, std::string_view(rule.path).substr(last + 1));
     if (rule.spec == nullptr) {
       complain(member, "parameter", path.substr(last + 1), param_names(*kind));
       return false;

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/preset_calls.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/values/value_parts.hpp"
@@ -86,6 +88,11 @@ std::string range_words(const ChangeRule& rule) {
   const std::string least = value_text(*rule.spec, rule.least), most = value_text(*rule.spec, rule.most);
   if (least.empty()) return most.empty() ? "" : say("at most {1}", {most});
   return most.empty() ? say("at least {1}", {least}) : say("{1} to {2}", {least, most});
+}
+
+std::string report_path(const Level& level, const ChangeRule& rule) {
+  const Node& part = node_at(node_at(level.untouched.document, "board"), rule.part);
+  return report_name(rule.path, scope_of_part(text_at(part, "kind")));
 }
 
 bool has_parts_of(const Level& level, const Node& board) {

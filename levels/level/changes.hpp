@@ -69,4 +69,7 @@ struct SingleChange {
 
 std::vector<SingleChange> single_changes(const Level& level, const Changes& changes);
 
+// Returns the rule's path as solution codes and JSON reports spell it (io/text/older_names.hpp).
+std::string report_path(const Level& level, const ChangeRule& rule);
+
 }  // namespace ackboard

@@ -5,8 +5,8 @@
 
 #include "io/document/spot.hpp"
 #include "io/text/nearest.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/goal_text.hpp"
 #include "io/values/value_parts.hpp"
 #include "levels/level/change_rules_reader.hpp"
@@ -173,7 +173,7 @@ std::optional<Prediction> read_prediction(const Spot& spot, std::vector<Problem>
   if (!choices)
     Spot{spot.node, spot.path, advice}.complain("\"choices\" is missing, so the player skips this question.");
   with_values(prediction.because, [&](std::string_view name) {
-    if (find_measure_kind(name) == nullptr) {
+    if (measure_named(name) == nullptr) {
       const std::vector<std::string_view> right = names_of(measure_kinds());
       spot.find("because")->complain("There is no measure named " + in_quotes(name) + '.',
                                      nearest_name(name, right));
@@ -182,7 +182,7 @@ std::optional<Prediction> read_prediction(const Spot& spot, std::vector<Problem>
   });
   const std::optional<Spot> measure = needed(spot, "measure", "the measure that answers the question");
   if (!measure || !measure->expect(Node::Kind::string, "the name of a measure")) return std::nullopt;
-  prediction.measure = find_measure_kind(stored_key(measure->node.text, KeyScope::goals));
+  prediction.measure = measure_named(measure->node.text);
   if (prediction.measure == nullptr) {
     measure->complain_no_such("measure", names_of(measure_kinds()));
   } else if (choices) {
@@ -265,7 +265,7 @@ std::optional<std::int64_t> value_in(const RunReport& report, const MeasureKind&
 
 std::string because_words(const Prediction& prediction, const RunReport& untouched) {
   return with_values(prediction.because, [&](std::string_view name) {
-    const MeasureKind& measure = *find_measure_kind(name);  // the reader has looked
+    const MeasureKind& measure = *measure_named(name);  // the reader has looked
     return measure_text(measure, value_in(untouched, measure));
   });
 }

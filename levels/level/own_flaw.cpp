@@ -55,7 +55,8 @@ std::string decline_words(const Level& level, const Variant& searched) {
   const std::vector<Injection> decline = harmful_decline(searched.board, level.seed);
   if (decline.empty() || !harmful_decline(variant_to_search(level.solution, false).board, level.seed).empty())
     return {};
-  const Sequence failure = prose_sequence(searched, level.seed, find_measure_kind("half_done"), decline);
+  const Sequence failure =
+      prose_sequence(searched, level.seed, find_measure_kind("partially_applied"), decline);
   return say(
       "Your board fails if a card is declined, which the stars leave out. {1} Charge before you keep a "
       "write.",

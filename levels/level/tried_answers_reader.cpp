@@ -50,7 +50,7 @@ std::vector<Star> read_stars(const Spot& list) {
 
 bool expects_miss(const Node& variant) {
   const Node* expect = variant.find("expect");
-  return expect != nullptr && expect->text == "miss";
+  return expect != nullptr && expect->text == "fail";
 }
 
 // A fault is read as one of the whole board's would be, after the level's own.
@@ -98,8 +98,8 @@ TriedAnswer read_answer(const std::string& name, const Spot& document, const Spo
         "Expected \"misses\", the goals of a wrong answer, or \"loses\", the stars of one that meets the "
         "goals.");
   } else if (variant != nullptr && expects_miss(*variant) != misses.has_value()) {
-    spot.complain(misses ? "A wrong answer needs \"expect\": \"miss\" in its variant."
-                         : "This answer meets the goals, but its variant has \"expect\": \"miss\".");
+    spot.complain(misses ? "A wrong answer needs \"expect\": \"fail\" in its variant."
+                         : "This answer meets the goals, but its variant has \"expect\": \"fail\".");
   }
   return answer;
 }
@@ -157,7 +157,7 @@ class VariantCheck {
       level_.complain("A level needs a variant named " + in_quotes(name) + '.');
     } else if (expects_miss(*variant) != misses) {
       variants_->at(*member(name))
-          .complain(misses ? "The untouched board has to miss; expected \"expect\": \"miss\"."
+          .complain(misses ? "The untouched board has to miss; expected \"expect\": \"fail\"."
                            : "The solution has to meet the goals.");
     }
   }

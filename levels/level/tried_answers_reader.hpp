@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "io/document/spot.hpp"
+#include "io/text/older_names.hpp"
 #include "levels/level/lesson.hpp"
 
 namespace ackboard {
@@ -30,8 +31,9 @@ std::vector<const Kind*> read_kinds(const Spot& list, std::string_view noun,
   for (std::size_t item = 0; item < list.node.items.size(); ++item) {
     const Spot spot = list.at(item);
     if (!spot.expect(Node::Kind::string, "the name of a " + std::string(noun))) continue;
-    const auto kind = std::find_if(kinds.begin(), kinds.end(),
-                                   [&](const Kind* each) { return each->name == spot.node.text; });
+    const std::string name = current_name(spot.node.text, NameScope::measure);
+    const auto kind =
+        std::find_if(kinds.begin(), kinds.end(), [&](const Kind* each) { return each->name == name; });
     if (kind == kinds.end()) {
       spot.complain_no_such(noun, names_of(kinds));
     } else if (std::find(read.begin(), read.end(), *kind) != read.end()) {

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "io/json/json.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/text/sweep_text.hpp"
@@ -28,7 +29,7 @@ std::string measure_row(const FileFindings& file, const Subject& variant, const 
   // With several seeds, a goal has its worst value and a measure has that of the first seed.
   const Json value = amount_json(result.measure->unit, has_goal ? goal->value : result.value);
   return row({kEngine, csv_field(file.file), csv_field(file.scenario), csv_field(variant.name),
-              std::string(verdict_name(variant)), std::string(result.measure->name), csv_number(value),
+              std::string(verdict_name(variant)), report_name(*result.measure), csv_number(value),
               std::string(unit_name(*result.measure)), has_goal ? csv_field(goal->goal.text) : "",
               !has_goal ? "" : (goal->met ? "yes" : "no")});
 }
@@ -47,7 +48,7 @@ std::string search_rows(const FileFindings& file, const Subject& variant) {
                      [&measure](const Check& one) { return one.measure == &measure && !one.passes(); });
     const Json value = amount_json(measure.unit, each.value);
     const char* const unviolated = variant.is_decided() ? "yes" : "";
-    text += row({start, std::string(measure.name), csv_number(value), std::string(unit_name(measure)),
+    text += row({start, report_name(measure), csv_number(value), std::string(unit_name(measure)),
                  csv_field(each.goal.text), each.met ? unviolated : "no",
                  check == variant.checks.end() ? "" : csv_field(counterexample_of(*check))});
   }

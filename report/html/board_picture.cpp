@@ -266,7 +266,8 @@ class PictureWriter {
     const bool is_right = x > 190;
     sprites_.add(kUnder, is_right ? "alarm end" : "alarm",
                  text_at(is_right ? x - 15 : x + 15, 4, "",
-                         std::string(name_of(trip.kind)) + (trip.is_ignored ? " ignored" : " lost")),
+                         std::string(crossing_names()[static_cast<std::size_t>(trip.kind)]) +
+                             (trip.is_ignored ? " ignored" : " lost")),
                  {from, std::min(from + 2.6, clock_.length()), y, y});
   }
 

@@ -26,7 +26,7 @@ std::string counted_words(std::uint64_t count, const std::string& one, const std
 std::pair<std::string, std::string> words_of_fault(const Fault& fault) {
   const std::string_view kind = fault.kind->name;
   if (kind == "lose") {
-    const std::string what(name_of(Crossing{fault.what}));
+    const std::string what(crossing_names()[fault.what]);
     return {"lost " + what, what == "publish" ? "lost publishes" : "lost " + what + "s"};
   }
   if (kind == "crash") return {"crash", "crashes"};
@@ -50,14 +50,14 @@ constexpr std::array<Harm, 10> kHarms{{
     {"duplicates", "1 @ was done twice", "work was repeated % times", "nothing was done twice"},
     {"wrong_outcomes", "1 @ ended in a state that is not allowed",
      "% @s ended in a state that is not allowed", "every @ ended in an allowed state"},
-    {"half_done", "1 @ was left half done", "% @s were left half done", "no @ was left half done"},
+    {"partially_applied", "1 @ was left half done", "% @s were left half done", "no @ was left half done"},
     {"lost_writes", "1 @ was lost", "% @s were lost", "nothing was lost"},
     {"wrong_totals", "1 total ended up wrong", "% totals ended up wrong", "every total is right"},
     {"below_minimum", "1 total fell below its minimum", "% totals fell below their minimum",
      "no total fell below its minimum"},
     {"stale", "1 entity ended with an old value", "% entities ended with an old value",
      "every entity ended with its newest value"},
-    {"told_wrong", "1 @ was reported as failed, although it was done",
+    {"false_failures", "1 @ was reported as failed, although it was done",
      "% @s were reported as failed, although they were done", "no @ was wrongly reported as failed"},
     {"dead_lettered", "1 @ was dead-lettered", "% @s were dead-lettered", "no @ was dead-lettered"},
 }};
@@ -120,8 +120,8 @@ const Harm* harm_of(const VariantResult& result) {
     return std::any_of(result.report.goals.begin(), result.report.goals.end(), [&](const GoalResult& goal) {
       const std::string_view missed = goal.goal.measure->name;
       // A job that lost only one of its effects is half done.
-      if (!goal.met && missed == "lost_writes" && harm.measure == "half_done")
-        return value_of(result.report, "half_done") == goal.value;
+      if (!goal.met && missed == "lost_writes" && harm.measure == "partially_applied")
+        return value_of(result.report, "partially_applied") == goal.value;
       // A card that is charged twice is a duplicate, in plainer words.
       return !goal.met &&
              (missed == harm.measure || (missed == "duplicates" && harm.measure == "jobs_charged_twice"));
@@ -256,7 +256,8 @@ constexpr std::array<KeyParam, 10> kKeyParams{{
      "A later response counts as a failure, even if the work was done."},
     {"max_renewal", "until the worker stops renewing a lease", "",
      "After that, the broker can redeliver a message that is still being handled."},
-    {"tries", "delivery attempts for each message", "", "This is the maximum number of delivery attempts."},
+    {"max_attempts", "delivery attempts for each message", "",
+     "This is the maximum number of delivery attempts."},
     {"lease", "until the broker redelivers a message", "",
      "This is the visibility timeout: the broker waits this long for an acknowledgment."},
     {"confirm_timeout", "until the producer publishes again", "",
@@ -303,7 +304,7 @@ std::optional<KeyNumber> number_of(const Board& board, std::size_t part_at, cons
     if (std::holds_alternative<std::monostate>(value)) return std::nullopt;
     if (spec.in_vain != nullptr && !spec.in_vain(board, part_at).empty()) return std::nullopt;
     if (spec.name == "max_renewal" && value == Value{kEndless}) return std::nullopt;
-    if (spec.name == "tries" && part.queue_kind->is_sender)
+    if (spec.name == "max_attempts" && part.queue_kind->is_sender)
       return KeyNumber{value_text(spec, value),
                        part.tries == 1 ? "attempt for each event" : "attempts for each event",
                        "The first request, and one for each pause in the sender's retry schedule."};

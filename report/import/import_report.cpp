@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "io/document/patch.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/text/usual_terms.hpp"
 #include "report/json/problems_json.hpp"
 #include "report/text/result_text.hpp"
 
@@ -47,7 +47,7 @@ std::vector<std::string> open_entries(const std::string& file, const ImportedQue
       if (!field.json.empty()) continue;
       const std::string reason = source_text(file, field);
       if (by_reason.back().first != reason) by_reason.emplace_back(reason, std::vector<std::string>());
-      by_reason.back().second.push_back(path_of_field(*part, usual_key(field.parameter, KeyScope::worker)));
+      by_reason.back().second.push_back(path_of_field(*part, field.parameter));
     }
   }
   std::vector<std::string> entries;
@@ -86,7 +86,7 @@ std::string searched_place(const ImportResult& result) {
 Json value_json(const ImportedPart& part, const Field& field) {
   constexpr std::array kOrigins{"default", "stated", "unresolved"};
   const Property& source = field.source;
-  return {{"path", path_of_field(part, field.parameter)},
+  return {{"path", report_name(path_of_field(part, field.parameter), NameScope::worker)},
           {"value", field.json.empty() ? Json() : json_of(value_from_text(field.json))},
           {"origin", kOrigins.at(static_cast<std::size_t>(source.state))},
           {"property", source.path},
@@ -131,8 +131,7 @@ std::vector<std::string> entries_of_kind(const Drift& drift, Difference::Kind ki
   std::vector<std::string> entries;
   for (const Difference& each : drift.differences) {
     if (each.kind == kind)
-      entries.push_back(location_text(drift.file, each.place) + " " + usual_key(each.path, KeyScope::worker) +
-                        ": " + each.message + ".");
+      entries.push_back(location_text(drift.file, each.place) + " " + each.path + ": " + each.message + ".");
   }
   return entries;
 }
@@ -233,7 +232,7 @@ Json drift_json(const Import& imported, const std::vector<Drift>& drifts, ExitSt
     Json differences = Json::array();
     for (const Difference& each : drift.differences) {
       differences.push_back({{"kind", kKinds.at(static_cast<std::size_t>(each.kind))},
-                             {"path", each.path},
+                             {"path", report_name(each.path, NameScope::worker)},
                              {"line", each.place.line},
                              {"scenario", or_null(each.scenario)},
                              {"infrastructure", or_null(each.infrastructure)},

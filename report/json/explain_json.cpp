@@ -1,5 +1,6 @@
 #include "report/json/explain_json.hpp"
 
+#include "io/text/older_names.hpp"
 #include "report/json/entry_json.hpp"
 #include "report/json/run_json.hpp"
 
@@ -31,7 +32,7 @@ Json explanation_json(const Explanation& explanation) {
   for (const ExplainedMiss& each : explanation.missed) {
     for (const GoalResult& result : each.goals) {
       const MeasureKind& measure = *result.goal.measure;
-      missed.push_back({{"measure", measure.name},
+      missed.push_back({{"measure", report_name(measure)},
                         {"goal", result.goal.text},
                         {"value", amount_json(measure.unit, result.value)},
                         {"cause", text_or_null(each.cause)}});

@@ -1,5 +1,6 @@
 #include "report/json/fix_json.hpp"
 
+#include "io/text/older_names.hpp"
 #include "report/json/search_json.hpp"
 
 namespace ackboard {
@@ -7,7 +8,8 @@ namespace {
 
 Json measure_names_json(const MeasureList& measures) {
   Json names = Json::array();
-  for (const MeasureKind* measure : measures) names.push_back(measure != nullptr ? measure->name : "settled");
+  for (const MeasureKind* measure : measures)
+    names.push_back(measure != nullptr ? report_name(*measure) : "settled");
   return names;
 }
 
@@ -28,8 +30,8 @@ Json repair_json(const ShownRepair& shown, const SearchOptions& options) {
   const JudgedSearch& search = repair.screening.search;
   Json costs = Json::object();
   for (const CostChange& cost : shown.costs) {
-    costs[std::string(cost.measure->name)] = {{"before", amount_json(cost.measure->unit, cost.before)},
-                                              {"after", amount_json(cost.measure->unit, cost.after)}};
+    costs[report_name(*cost.measure)] = {{"before", amount_json(cost.measure->unit, cost.before)},
+                                         {"after", amount_json(cost.measure->unit, cost.after)}};
   }
   return {
       {"edits", repair.size},

@@ -1,6 +1,7 @@
 #include "report/json/run_json.hpp"
 
 #include "io/scenario/search_settings.hpp"
+#include "io/text/older_names.hpp"
 #include "verdict/run/run_words.hpp"
 
 namespace ackboard {
@@ -9,8 +10,8 @@ namespace {
 Json measures_json(const RunReport& report) {
   Json measures = Json::object();
   for (const MeasureResult& result : report.measures) {
-    measures[std::string(result.measure->name)] = {{"value", amount_json(result.measure->unit, result.value)},
-                                                   {"unit", unit_name(*result.measure)}};
+    measures[report_name(*result.measure)] = {{"value", amount_json(result.measure->unit, result.value)},
+                                              {"unit", unit_name(*result.measure)}};
   }
   return measures;
 }
@@ -19,7 +20,7 @@ Json measures_json(const RunReport& report) {
 
 Json goal_json(const GoalResult& result) {
   const MeasureKind& measure = *result.goal.measure;
-  Json json = {{"measure", measure.name},
+  Json json = {{"measure", report_name(measure)},
                {"goal", result.goal.text},
                {"value", amount_json(measure.unit, result.value)},
                {"met", result.met}};
@@ -40,7 +41,7 @@ Json spreads_json(const VariantResult& variant) {
   for (std::size_t at = 0; at < variant.spreads.size(); ++at) {
     const GoalSpread& spread = variant.spreads[at];
     const MeasureKind& measure = *variant.report.goals[at].goal.measure;
-    spreads.push_back({{"measure", measure.name},
+    spreads.push_back({{"measure", report_name(measure)},
                        {"least", amount_json(measure.unit, spread.least)},
                        {"most", amount_json(measure.unit, spread.most)},
                        {"missed", spread.missed},

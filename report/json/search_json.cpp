@@ -4,7 +4,9 @@
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
+#include "io/scenario/standard_words.hpp"
 #include "io/scenario/unchecked_effects.hpp"
+#include "io/text/older_names.hpp"
 #include "report/json/entry_json.hpp"
 #include "report/json/run_json.hpp"
 #include "verdict/search/coverage_notes.hpp"
@@ -60,7 +62,7 @@ Json schedule_json(const BrokenGoal& broken, const Variant& variant, const Searc
   Json faults = Json::array();
   for (std::size_t at = 0; at < broken.found.faults.size(); ++at) {
     const Node fault = exact_fault(variant.board, options, broken.found.faults, at);
-    faults.push_back({{"words", broken.faults[at]}, {"fault", json_of(fault)}});
+    faults.push_back({{"words", broken.faults[at]}, {"fault", json_of(fault_in_report(fault))}});
   }
   return faults;
 }
@@ -70,7 +72,7 @@ Json break_json(const BrokenGoal& broken, const Variant& variant, const SearchOp
   for (std::size_t faults = 1; faults < broken.found.also_broken.size(); ++faults) {
     others.push_back({{"faults", faults}, {"schedules", broken.found.also_broken[faults]}});
   }
-  Json json = {{"measure", broken.goal ? Json(broken.goal->measure->name) : Json("settled")},
+  Json json = {{"measure", broken.goal ? Json(report_name(*broken.goal->measure)) : Json("settled")},
                {"goal", broken.goal ? Json(broken.goal->text) : Json()},
                {"value", broken.goal ? amount_json(broken.goal->measure->unit, broken.value) : Json(false)},
                {"faults", schedule_json(broken, variant, options)},
@@ -134,8 +136,8 @@ Json margins_json(const std::vector<ExplainedMargin>& found, const Board& board,
     const std::vector<Injection>& beyond = margin.limit.faults;
     Json faults = Json::array();
     for (std::size_t at = 0; at < beyond.size(); ++at)
-      faults.push_back(json_of(
-          exact_fault(margin.in_scope != nullptr ? margin.in_scope->board : board, options, beyond, at)));
+      faults.push_back(json_of(fault_in_report(
+          exact_fault(margin.in_scope != nullptr ? margin.in_scope->board : board, options, beyond, at))));
     margins.push_back({{"assumption", assumption_name(margin.assumption)},
                        {"where", text_or_null(margin.where)},
                        {"safe_up_to", duration_json(margin.safe_up_to)},

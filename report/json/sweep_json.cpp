@@ -1,5 +1,6 @@
 #include "report/json/sweep_json.hpp"
 
+#include "io/text/older_names.hpp"
 #include "report/json/problems_json.hpp"
 #include "verdict/sweep/sweep_shard.hpp"
 
@@ -16,7 +17,7 @@ Json sweep_json(const SweepResult& sweep) {
           {"scenario", sweep.scenario},
           {"paths", sweep.paths},
           {"seeds", sweep.seeds},
-          {"minimize", sweep.minimize != nullptr ? Json(sweep.minimize->name) : Json()},
+          {"minimize", sweep.minimize != nullptr ? Json(report_name(*sweep.minimize)) : Json()},
           {"best", value_or_null(sweep.best)},
           {"rows", std::move(rows)},
           {"notes", notes_json(sweep.notes)}};

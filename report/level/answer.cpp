@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "io/text/older_names.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "levels/level/board_code.hpp"
@@ -29,7 +30,7 @@ std::string table_text(const AnswerResult& result, const Style& style) {
 }
 
 std::string changes_text(const AnswerResult& result, const Style& style) {
-  const std::vector<std::string> words = change_words(*result.level, result.answer.changes, KeyNames::usual);
+  const std::vector<std::string> words = change_words(*result.level, result.answer.changes, KeyNames::manual);
   if (words.empty()) return paragraph("", "You changed nothing.", style.columns);
   std::string text = "Your changes:\n";
   for (const std::string& each : words) text += paragraph("  ", printable(each), style.columns);
@@ -170,7 +171,7 @@ Json goals_with_units(const RunReport& report) {
 }
 
 Json broken_json(const BrokenGoal& broken) {
-  return {{"measure", broken.goal ? Json(broken.goal->measure->name) : Json()},
+  return {{"measure", broken.goal ? Json(report_name(*broken.goal->measure)) : Json()},
           {"faults", broken.faults},
           {"causes", broken.causes}};
 }
@@ -200,7 +201,7 @@ Json answer_json(const AnswerResult& result) {
           {"level", result.level->original_name},
           {"retired", result.level->is_retired},
           {"code", board_code(*result.level, result.answer.changes)},
-          {"changes", change_words(*result.level, result.answer.changes, KeyNames::stored)},
+          {"changes", change_words(*result.level, result.answer.changes, KeyNames::report)},
           {"met", judgement.report.met},
           {"dodged", judgement.dodged},
           {"stars", std::move(stars)},

@@ -8,9 +8,9 @@
 #include "io/document/node_edit.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/standard_words.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/goal_text.hpp"
 #include "io/values/value_text.hpp"
 #include "levels/level/changes.hpp"
@@ -93,23 +93,20 @@ std::string heading(const std::string& words, const Style& style) {
 std::string board_text(const Level& level) {
   Node board = level.untouched.document;
   std::erase_if(board.members.own(), [](const Member& member) { return member.name == "goals"; });
-  use_usual_terms(board);
   return document_text(board);
 }
 
-// "queue.max_attempts", or "queue.tries" with the stored keys.
+// Returns "queue.max_attempts", or "queue.tries" for a JSON report.
 std::string setting_name(const Level& level, const ChangeRule& rule, KeyNames names) {
-  std::string name = rule.path.substr(rule.path.find('.') + 1);
-  if (names == KeyNames::stored) return name;
-  const Node& part = node_at(node_at(level.untouched.document, "board"), rule.part);
-  return usual_key(name, text_at(part, "kind") == "worker" ? KeyScope::worker : KeyScope::part);
+  const std::string path = names == KeyNames::report ? report_path(level, rule) : rule.path;
+  return path.substr(path.find('.') + 1);
 }
 
 std::string rules_text(const Level& level, const Style& style) {
   std::string text = heading("You may change", style);
   for (const ChangeRule& rule : level.lesson.may_change) {
     text += paragraph("  ",
-                      setting_name(level, rule, KeyNames::usual) + ": " + allowed_words(rule) + "; now " +
+                      setting_name(level, rule, KeyNames::manual) + ": " + allowed_words(rule) + "; now " +
                           words_of(*rule.spec, value_on(level.untouched.board, rule)) + '.',
                       style.columns);
   }
@@ -143,7 +140,7 @@ std::string concept_text(const Level& level, const Concept& taught, const Style&
 std::string solution_text(const Level& level, const Style& style) {
   std::string text = heading("Solution", style);
   for (const std::string& words :
-       change_words(level, changes_between(level, level.solution.board), KeyNames::usual)) {
+       change_words(level, changes_between(level, level.solution.board), KeyNames::manual)) {
     text += paragraph("  ", words, style.columns);
   }
   const Debrief& debrief = level.lesson.debrief;
@@ -185,7 +182,7 @@ std::string board_file_text(const Level& level, const Variant& board) {
 }
 
 Json board_file_json(const Level& level, const Variant& board) {
-  return json_of(variant_file(board, level.original_name, level.summary, level.seed));
+  return json_of(scenario_in_report(variant_file(board, level.original_name, level.summary, level.seed)));
 }
 
 std::string level_text(const Level& level, const LevelParts& parts, const Style& style) {
@@ -216,7 +213,7 @@ namespace {
 Json rules_json(const Level& level) {
   Json rules = Json::array();
   for (const ChangeRule& rule : level.lesson.may_change) {
-    rules.push_back({{"path", rule.path}, {"allowed", allowed_words(rule)}});
+    rules.push_back({{"path", report_path(level, rule)}, {"allowed", allowed_words(rule)}});
   }
   return rules;
 }
@@ -231,7 +228,7 @@ Json prediction_json(const Level& level, const Prediction& prediction, bool answ
   const MeasureKind& measure = *prediction.measure;
   Json choices = Json::array();
   for (const std::int64_t choice : prediction.choices) choices.push_back(amount_json(measure.unit, choice));
-  Json json = {{"question", prediction.question}, {"measure", measure.name}, {"choices", std::move(choices)}};
+  Json json = {{"question", prediction.question}, {"measure", report_name(measure)}, {"choices", std::move(choices)}};
   if (answered) {
     const RunReport report = run_and_judge(level.untouched.board, level.seed, {});
     json["right"] = amount_json(measure.unit, value_in(report, measure));
@@ -244,7 +241,7 @@ Json par_json(const Par& par) {
   Json goals = Json::object();
   std::optional<std::int64_t> cost;
   for (const Goal& goal : par.goals) {
-    goals[std::string(goal.measure->name)] = goal.text;
+    goals[report_name(*goal.measure)] = goal.text;
     if (goal.measure->name == "monthly_cost") cost = goal.most;
   }
   return {{"monthly_cost", amount_json(Unit::money, cost)},
@@ -265,7 +262,9 @@ void add_solution(const Level& level, Json& json) {
                        {"exercise", taught->has_exercise}};
   }
   if (debrief.limit) {
-    json["debrief"]["limit"] = {{"misses", names_of<MeasureKind>(debrief.limit->misses)},
+    Json misses = Json::array();
+    for (const MeasureKind* measure : debrief.limit->misses) misses.push_back(report_name(*measure));
+    json["debrief"]["limit"] = {{"misses", std::move(misses)},
                                 {"why", debrief.limit->why},
                                 {"see", debrief.limit->see}};
   }

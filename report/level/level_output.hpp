@@ -32,8 +32,8 @@ std::string level_text(const Level& level, const LevelParts& parts, const Style&
 std::string board_file_text(const Level& level, const Variant& board);
 Json board_file_json(const Level& level, const Variant& board);
 
-// Text uses the manual's terms for keys. JSON reports keep the stored ones.
-enum class KeyNames : std::uint8_t { usual, stored };
+// Text uses the manual's names for keys. JSON reports keep the older ones.
+enum class KeyNames : std::uint8_t { manual, report };
 
 // "payments.prefetch: 3 -> 1", one for each change.
 std::vector<std::string> change_words(const Level& level, const Changes& changes, KeyNames names);

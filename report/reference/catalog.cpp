@@ -4,9 +4,9 @@
 #include <span>
 
 #include "io/scenario/board_reader.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/fault.hpp"
@@ -120,8 +120,6 @@ CatalogEntry entry_of(const PartKind& kind) {
       kind.meaning,
       {{"role", role_name(kind.role)}, {"price", price_text(kind)}, {"can crash", yes_or_no(kind.can_crash)}},
       catalog_params(kind.params())};
-  if (kind.name == "users") entry.facts.push_back({"alias", "write this kind as `producer`"});
-  if (kind.name == "worker") entry.facts.push_back({"alias", "write `workers` as `concurrency`"});
   if (!kind.simplification.empty())
     entry.facts.push_back({"simplified", std::string(kind.simplification), "simplification"});
   return entry;
@@ -265,7 +263,7 @@ std::vector<CatalogGroup> catalog_named(std::string_view name) {
   std::vector<CatalogGroup> groups = catalog();
   for (CatalogGroup& group : groups) {
     std::erase_if(group.entries, [&](const CatalogEntry& entry) {
-      return !is_spelling_of(stored_key(name, KeyScope::goals), entry.name);
+      return !is_spelling_of(current_name(name, NameScope::measure), entry.name);
     });
   }
   std::erase_if(groups, [](const CatalogGroup& group) { return group.entries.empty(); });

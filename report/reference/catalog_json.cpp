@@ -1,6 +1,7 @@
 // The catalog for programs.
 #include <algorithm>
 
+#include "io/text/older_names.hpp"
 #include "report/reference/catalog.hpp"
 
 namespace ackboard {
@@ -15,22 +16,26 @@ std::string key_of(std::string_view name) {
 
 Json text_or_null(std::string_view text) { return text.empty() ? Json() : Json(text); }
 
-Json param_json(const CatalogParam& param) {
-  return {{"name", param.name},
+Json param_json(const CatalogParam& param, NameScope scope) {
+  return {{"name", report_name(param.name, scope)},
           {"type", param.type},
           {"form", param.form},
           {"bounds", text_or_null(param.bounds)},
           {"required", param.standard.empty()},
-          {"default", text_or_null(param.standard)},
+          {"default", text_or_null(report_name(param.standard, NameScope::word))},
           {"meaning", param.meaning},
           {"source", text_or_null(param.source)}};
 }
 
 Json entry_json(const CatalogEntry& entry) {
-  Json json = {{"name", entry.name}, {"meaning", entry.meaning}};
+  const std::string name = report_name(report_name(entry.name, NameScope::word), NameScope::measure);
+  Json json = {{"name", name}, {"meaning", entry.meaning}};
+  if (entry.name == "producer") json["alias"] = "write this kind as `producer`";
+  if (entry.name == "worker") json["alias"] = "write `workers` as `concurrency`";
   for (const CatalogFact& fact : entry.facts) json[key_of(fact.name)] = fact.text;
   Json& params = json["params"] = Json::array();
-  for (const CatalogParam& param : entry.params) params.push_back(param_json(param));
+  for (const CatalogParam& param : entry.params)
+    params.push_back(param_json(param, scope_of_part(entry.name)));
   return json;
 }
 

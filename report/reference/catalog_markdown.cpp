@@ -3,9 +3,9 @@
 #include <array>
 #include <map>
 
+#include "io/text/older_names.hpp"
 #include "io/text/say.hpp"
 #include "io/text/spelling.hpp"
-#include "io/text/usual_terms.hpp"
 #include "report/reference/catalog.hpp"
 #include "report/reference/try_reference.hpp"
 #include "try/core/fault_table.hpp"
@@ -53,7 +53,7 @@ std::string param_row(const CatalogParam& param) {
     if (!param.endless.empty()) takes += ", or \"" + std::string(param.endless) + '"';
   }
   return "| " + code(param.name) + " |" + cell(takes) +
-         cell(param.standard.empty() ? "required" : usual_name(param.standard)) + cell(param.meaning) +
+         cell(param.standard.empty() ? "required" : param.standard) + cell(param.meaning) +
          cell(param.source) + "\n";
 }
 
@@ -79,12 +79,12 @@ std::string params_markdown(const CatalogEntry& entry, PrintedRows& printed) {
            ("| --- | --- | --- | --- | --- |\n" + rows);
   }
   for (const auto& [other, names] : shared)
-    text += "\nAs in " + heading_link(code(usual_name(other))) + ": " + names + ".\n";
+    text += "\nAs in " + heading_link(code(other)) + ": " + names + ".\n";
   return text;
 }
 
 std::string entry_section(const CatalogEntry& entry, PrintedRows& printed) {
-  std::string text = "\n### " + code(usual_name(entry.name)) + "\n\n" + escaped(entry.meaning) + "\n";
+  std::string text = "\n### " + code(entry.name) + "\n\n" + escaped(entry.meaning) + "\n";
   if (!entry.facts.empty()) text += '\n';
   for (const CatalogFact& fact : entry.facts)
     text += "- " + capitalized(label_of(fact)) + ": " + escaped(fact.text) + "\n";
@@ -136,7 +136,7 @@ std::string contents_line(const CatalogGroup& group) {
   std::string text = "- " + heading_link(group.title);
   if (has_params(group) && group.entries.size() > 1) {
     for (const CatalogEntry& entry : group.entries)
-      text += (&entry == &group.entries.front() ? ": " : ", ") + heading_link(code(usual_name(entry.name)));
+      text += (&entry == &group.entries.front() ? ": " : ", ") + heading_link(code(entry.name));
   }
   return text + "\n";
 }
@@ -200,16 +200,14 @@ constexpr const char* kJsonMembers = R"(
 
 std::string aliases_section() {
   std::string text =
-      "\n## Aliases\n\nA file and `--set` may use either name. JSON reports use the stored name.\n"
-      "If a file has both, such as `\"max_attempts\": 5, \"tries\": 2`, the stored name wins, and a note "
+      "\n## Aliases\n\nA file and `--set` may also use these older names. JSON and CSV reports keep them.\n"
+      "If a file has both, such as `\"max_attempts\": 5, \"tries\": 2`, the older name wins, and a note "
       "says so.\n\n"
-      "| Usual name | Stored name | Where |\n| --- | --- | --- |\n";
-  constexpr std::array kScopes{"a part", "a `worker`", "a measure", "a key of `expect`"};
-  for (const UsualKey& key : kUsualKeys)
-    text += "| " + code(key.usual) + " | " + code(key.stored) + " |" +
-            cell(kScopes.at(static_cast<std::size_t>(key.scope))) + "\n";
-  for (const UsualKey& word : kUsualWords)
-    text += "| " + code(word.usual) + " | " + code(word.stored) + " | a value |\n";
+      "| Name | Older name | Where |\n| --- | --- | --- |\n";
+  constexpr std::array kScopes{"a part", "a `worker`", "a measure", "`expect`", "a value"};
+  for (const OlderName& row : older_names())
+    text += "| " + code(row.name) + " | " + code(row.older) + " |" +
+            cell(kScopes.at(static_cast<std::size_t>(row.scope))) + "\n";
   return text;
 }
 
@@ -311,8 +309,8 @@ std::string catalog_markdown(const std::vector<CatalogGroup>& groups) {
   const bool is_whole = groups.size() == catalog().size();
   if (is_whole) contents += "- JSON of [`search`](#json-of-search) and [`fix`](#json-of-fix)\n";
   if (is_whole) contents += "- [Faults of `try`](#faults-of-try)\n- [Options of `try`](#options-of-try)\n";
-  return std::string(kHead) + "\n" + contents + in_usual_terms(sections) + types + aliases_section() +
-         kArrayOrder + (is_whole ? kJsonMembers + try_sections() : "");
+  return std::string(kHead) + "\n" + contents + sections + types + aliases_section() + kArrayOrder +
+         (is_whole ? kJsonMembers + try_sections() : "");
 }
 
 }  // namespace ackboard

@@ -1,7 +1,6 @@
 // The catalog for a terminal.
 #include <algorithm>
 
-#include "io/text/usual_terms.hpp"
 #include "report/reference/catalog.hpp"
 
 namespace ackboard {
@@ -13,31 +12,28 @@ constexpr std::size_t kWidest = 100;  // longer lines are hard to read, however 
 //            a whole number, 1 to 1000. Default: 1 (design)."
 std::string param_text(const CatalogParam& param, std::size_t name_width, std::size_t width,
                        const Style& style) {
-  const std::string indent(name_width + 4, ' '), name = usual_key(param.name, KeyScope::part);
-  std::string text =
-      paragraph("  " + padded(name, name_width) + "  ", in_usual_terms(std::string(param.meaning)), width);
+  const std::string indent(name_width + 4, ' '), name(param.name);
+  std::string text = paragraph("  " + padded(name, name_width) + "  ", std::string(param.meaning), width);
   text.replace(2, name.size(), inked(style, Ink::bold, name));
-  std::string form = "Takes " + in_usual_terms(param.form) + ".";
-  if (name != param.name) form += " Also named " + std::string(param.name) + ".";
+  std::string form = "Takes " + param.form + ".";
   if (!param.bounds.empty()) form += " Range: " + param.bounds + ".";
   text += paragraph(indent, form, width);
   if (param.standard.empty()) return text + paragraph(indent, "Required.", width);
-  std::string standard = "Default: " + std::string(usual_name(param.standard));
+  std::string standard = "Default: " + param.standard;
   if (!param.source.empty()) standard += " (" + std::string(param.source) + ")";
   return text + paragraph(indent, standard + ".", width);
 }
 
 std::string entry_text(const CatalogGroup& group, const CatalogEntry& entry, std::size_t width,
                        const Style& style) {
-  std::string text = inked(style, Ink::bold, usual_name(entry.name)) +
+  std::string text = inked(style, Ink::bold, entry.name) +
                      inked(style, Ink::faint, " (" + std::string(group.name) + ")") + "\n" +
-                     paragraph("  ", in_usual_terms(std::string(entry.meaning)), width);
+                     paragraph("  ", std::string(entry.meaning), width);
   for (const CatalogFact& fact : entry.facts) {
-    text += paragraph("  ", label_of(fact) + ": " + in_usual_terms(fact.text), width);
+    text += paragraph("  ", label_of(fact) + ": " + fact.text, width);
   }
   std::size_t name_width = 0;
-  for (const CatalogParam& param : entry.params)
-    name_width = std::max(name_width, usual_key(param.name, KeyScope::part).size());
+  for (const CatalogParam& param : entry.params) name_width = std::max(name_width, param.name.size());
   for (const CatalogParam& param : entry.params) text += "\n" + param_text(param, name_width, width, style);
   return text;
 }

@@ -2,6 +2,7 @@
 #include <string_view>
 #include <utility>
 
+#include "io/text/older_names.hpp"
 #include "levels/level/lesson.hpp"
 #include "report/reference/scenario_schema.hpp"
 #include "report/reference/value_schema.hpp"
@@ -12,10 +13,19 @@ namespace ackboard {
 namespace {
 
 template <class Kinds>
-Json list_of_names(std::string_view description, const Kinds& kinds) {
+Json accepted_names(const Kinds& kinds) {
   Json names = Json::array();
-  for (const auto* kind : kinds) names.push_back(kind->name);
-  return {{"description", description}, {"type", "array"}, {"items", {{"enum", std::move(names)}}}};
+  for (const auto* kind : kinds) {
+    names.push_back(kind->name);
+    const std::string older = report_name(kind->name, NameScope::measure);
+    if (older != kind->name) names.push_back(older);
+  }
+  return names;
+}
+
+template <class Kinds>
+Json list_of_names(std::string_view description, const Kinds& kinds) {
+  return {{"description", description}, {"type", "array"}, {"items", {{"enum", accepted_names(kinds)}}}};
 }
 
 Json may_change_schema() {
@@ -43,12 +53,11 @@ Json may_change_schema() {
 }
 
 Json prediction_schema() {
-  Json measures = Json::array();
-  for (const MeasureKind* measure : measure_kinds()) measures.push_back(measure->name);
   return object_of(
       "A question that is asked before the first run.",
       {{"question", words_schema("The question.")},
-       {"measure", {{"description", "The measure that answers it."}, {"enum", std::move(measures)}}},
+       {"measure",
+        {{"description", "The measure that answers it."}, {"enum", accepted_names(measure_kinds())}}},
        {"choices",
         {{"description",
           "3 or 4 amounts, including the right one. Without them the player skips the question."},

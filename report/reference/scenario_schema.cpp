@@ -12,7 +12,7 @@
 #include "io/scenario/open_values.hpp"
 #include "io/scenario/search_settings.hpp"
 #include "io/scenario/variants.hpp"
-#include "io/text/usual_terms.hpp"
+#include "io/text/older_names.hpp"
 #include "io/values/value_parts.hpp"
 #include "report/reference/value_schema.hpp"
 #include "sim/fault.hpp"
@@ -109,8 +109,8 @@ Json changed_goals_schema() {
 Json measure_name_schema() {
   Json measures = Json::array();
   for (const MeasureKind* measure : measure_kinds()) measures.push_back(measure->name);
-  for (const UsualKey& key : kUsualKeys) {
-    if (key.scope == KeyScope::goals) measures.push_back(key.usual);
+  for (const OlderName& row : older_names()) {
+    if (row.scope == NameScope::measure) measures.push_back(row.older);
   }
   return {{"anyOf", {{{"enum", std::move(measures)}}, {{"type", "string"}, {"pattern", " of "}}}}};
 }
@@ -286,11 +286,14 @@ void allow_open_values(Json& definitions) {
   }
 }
 
-void add_usual_keys(Json& definitions, const std::string& name, KeyScope scope) {
+// An editor accepts a file that has an older key, but does not propose that key.
+void add_older_keys(Json& definitions, const std::string& name, NameScope scope) {
   Json& properties = definitions[name]["properties"];
-  for (const UsualKey& key : kUsualKeys) {
-    const std::string stored(key.stored), usual = usual_key(stored, scope);
-    if (usual != stored && properties.contains(stored)) properties[usual] = Json(properties[stored]);
+  for (const OlderName& row : older_names()) {
+    const std::string key(row.name), older = report_name(key, scope);
+    if (older == key || !properties.contains(key) || properties.contains(older)) continue;
+    properties[older] = Json(properties[key]);
+    properties[older]["doNotSuggest"] = true;
   }
 }
 
@@ -327,10 +330,9 @@ Json definitions_of_schema() {
   definitions["changed_goals"] = changed_goals_schema();
   definitions["variant"] = variant_schema();
   for (const PartKind* kind : part_kinds())
-    add_usual_keys(definitions, "part_" + std::string(kind->name), KeyScope::part);
-  for (const char* name : {"part_worker", "changed_part"})
-    add_usual_keys(definitions, name, KeyScope::worker);
-  for (const char* name : {"goals", "changed_goals"}) add_usual_keys(definitions, name, KeyScope::goals);
+    add_older_keys(definitions, "part_" + std::string(kind->name), scope_of_part(kind->name));
+  add_older_keys(definitions, "changed_part", NameScope::worker);
+  for (const char* name : {"goals", "changed_goals"}) add_older_keys(definitions, name, NameScope::measure);
   return definitions;
 }
 

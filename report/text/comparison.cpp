@@ -13,7 +13,7 @@ namespace {
 
 // What is wrong wherever there is any of it, goal or not.
 constexpr std::array<std::string_view, 6> kTroubles{
-    "duplicates", "lost_writes", "dead_lettered", "error_rate", "told_wrong", "half_done",
+    "duplicates", "lost_writes", "dead_lettered", "error_rate", "false_failures", "partially_applied",
 };
 
 // What a table shows where nothing else was asked for.

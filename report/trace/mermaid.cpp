@@ -40,7 +40,7 @@ std::string participant(PartId part) { return "p" + std::to_string(index(part));
 std::string crossing_text(const Lane& lane, const Flight& flight, const Board& board) {
   const Link& link = board.links[index(lane.link)];
   const PartId from = lane.forwards ? link.from : link.to, to = lane.forwards ? link.to : link.from;
-  std::string what(lane.kind == Crossing::answer ? "response" : name_of(lane.kind));
+  std::string what(crossing_names()[static_cast<std::size_t>(lane.kind)]);
   if (lane.kind == Crossing::delivery) what += " " + std::to_string(flight.number);
   if (lane.kind == Crossing::acknowledgment && is_webhook_part(board, link.server)) what = "2xx";
   if (flight.refused) what += ", refused";

@@ -105,7 +105,8 @@ void write_perfetto(const Recording& recording, JobId job, std::ostream& out) {
         end = recording.entry(flight.ended).at;
       events.add_stretch(
           board.parts.size() + index(lane.link) + 1,
-          with_job(std::string(is_lost ? "lost " : "") + std::string(name_of(lane.kind)) + " of job",
+          with_job(std::string(is_lost ? "lost " : "") +
+                       std::string(crossing_names()[static_cast<std::size_t>(lane.kind)]) + " of job",
                    flight.job),
           "crossing", flight.start, end, flight.job, flight.number);
     }

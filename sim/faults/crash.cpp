@@ -28,8 +28,10 @@ std::optional<std::size_t> place_of(std::string_view name, const Names& names) {
 std::span<const std::string_view> handled_names() {
   static const std::vector<std::string_view> names = [] {
     std::vector<std::string_view> all;
-    for (std::size_t at = 0; at < kHandled; ++at)
-      all.push_back(name_of(Handled{static_cast<std::uint8_t>(at)}));
+    for (std::size_t at = 0; at < kHandled; ++at) {
+      const Handled handled{static_cast<std::uint8_t>(at)};
+      all.push_back(handled == Handled::work ? "processing" : name_of(handled));
+    }
     return all;
   }();
   return names;

@@ -74,7 +74,7 @@ void compile_lose(const Board& board, Fault& fault, std::vector<FaultKind::Compl
   if (publishing && params.delivery) {
     complaints.push_back({"delivery",
                           {"does not apply to a {1}; use message to select one publish of a job",
-                           {std::string(name_of(params.what))}}});
+                           {std::string(crossing_names()[static_cast<std::size_t>(params.what)])}}});
   }
   if (params.link.empty()) return;
   if (!board.place_at_link(fault, params.link))
@@ -87,7 +87,7 @@ void compile_lose(const Board& board, Fault& fault, std::vector<FaultKind::Compl
               "carry deliveries and acknowledgments, and the others carry requests and responses"
             : "never carries a {1}: links to a broker carry publishes and confirms, links from a broker "
               "carry deliveries and acknowledgments, and the others carry requests and responses",
-        {std::string(name_of(params.what))}}});
+        {std::string(crossing_names()[static_cast<std::size_t>(params.what)])}}});
 }
 
 bool can_lose(const Board&, const FaultPoint& point) { return point.question == Question::crossing; }

@@ -60,7 +60,8 @@ extern const FaultKind redrive_fault;
 const FaultKind redrive_fault{
     .name = "redrive",
     .meaning =
-        "An operator moves a broker's dead letters back to their queues; each gets a full set of `tries` "
+        "An operator moves a broker's dead letters back to their queues; each gets a full set of "
+        "`max_attempts` "
         "again.",
     .params = redrive_params,
     .defaults = [] { return std::any(RedriveParams{}); },

@@ -73,7 +73,7 @@ Sentence needs_a_last_try(const Board& board, std::size_t part) {
                        params.dead_letters_expired.value_or(board.parts[part].queue_kind->keeps_expired);
   if (board.parts[part].tries != INT64_MAX || lets_go) return {};
   if (may_be_refused(board, part)) return {};
-  return "does nothing with unlimited tries: no message is ever dead-lettered";
+  return "does nothing with unlimited attempts: no message is ever dead-lettered";
 }
 
 Sentence needs_connections(const Board& board, std::size_t part) {
@@ -83,7 +83,8 @@ Sentence needs_connections(const Board& board, std::size_t part) {
 
 Sentence knows_only_retries(const Board& board, std::size_t part) {
   if (!board.parts[part].queue_kind->has_positions) return {};
-  return "does nothing: an offset broker deduplicates only the producer's own retries (\"drops_retries\")";
+  return "does nothing: an offset broker deduplicates only the producer's own retries "
+         "(\"idempotent_producer\")";
 }
 
 Sentence needs_a_log(const Board& board, std::size_t part) {
@@ -116,7 +117,7 @@ Sentence needs_somebody_who_gives_back(const Board& board, std::size_t part) {
   if (Sentence why = needs_tries(board, part); !why.empty()) return why;
   if (board.parts[part].queue_kind->is_sender) return "does nothing: a webhook sender counts every attempt";
   const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
-  return params.tries == INT64_MAX ? "does nothing with unlimited tries" : "";
+  return params.tries == INT64_MAX ? "does nothing with unlimited attempts" : "";
 }
 
 Sentence needs_a_limit(const Board& board, std::size_t part) {
@@ -144,7 +145,7 @@ Sentence needs_a_short_queue(const Board& board, std::size_t part) {
 
 Sentence needs_a_window(const Board& board, std::size_t part) {
   const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
-  return params.drops_repeats_for ? "" : "does nothing without \"drops_repeats_for\"";
+  return params.drops_repeats_for ? "" : "does nothing without \"deduplication_window\"";
 }
 
 Sentence needs_a_sweep(const Board& board, std::size_t part) {
@@ -243,7 +244,7 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .endless = "never",
        .in_vain = needs_connections}));
   all.push_back(param<BrokerParams, &BrokerParams::unsettled_limit>(
-      {.name = "unsettled_limit",
+      {.name = "max_in_flight",
        .type = ParamType::count,
        .least = std::int64_t{1},
        .most = std::int64_t{100'000'000},
@@ -321,7 +322,7 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .source = "SQS developer guide, MessageId and dead-letter queue redrive",
        .in_vain = needs_a_queue}));
   all.push_back(param<BrokerParams, &BrokerParams::drops_repeats_for>(
-      {.name = "drops_repeats_for",
+      {.name = "deduplication_window",
        .type = ParamType::duration,
        .least = Duration{1ms},
        .most = kLongestDuration,
@@ -330,7 +331,7 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .unset = "no deduplication",
        .in_vain = knows_only_retries}));
   all.push_back(param<BrokerParams, &BrokerParams::known_by>(
-      {.name = "known_by",
+      {.name = "deduplicate_by",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
        .meaning = "What the deduplication window compares: the business ID or the message content.",
@@ -345,7 +346,7 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .source = "measured on JetStream 2.9.10: true only for work-queue streams",
        .in_vain = needs_a_window}));
   all.push_back(param<BrokerParams, &BrokerParams::drops_retries>(
-      {.name = "drops_retries",
+      {.name = "idempotent_producer",
        .type = ParamType::boolean,
        .standard = false,
        .meaning = "Offset broker: drops the producer library's own retries (idempotent producer). A user's "
@@ -380,7 +381,7 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .source = "measured: true for beanstalkd 1.12; false for JetStream, Redis and an SQS emulator",
        .in_vain = needs_running_leases}));
   all.push_back(param<BrokerParams, &BrokerParams::outlives_crash>(
-      {.name = "outlives_crash",
+      {.name = "survives_crash",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
        .meaning = "Which messages survive a broker crash: those published as persistent, all confirmed ones, "
@@ -483,7 +484,7 @@ std::span<const ParamSpec> broker_params() {
              .source = "connection: RabbitMQ; lease: SQS, Service Bus, Pub/Sub, JetStream; offset: Kafka",
              .choices = queue_kind_names()}),
         param<BrokerParams, &BrokerParams::tries>(
-            {.name = "tries",
+            {.name = "max_attempts",
              .type = ParamType::count,
              .standard = std::int64_t{5},
              .least = std::int64_t{1},
@@ -494,11 +495,12 @@ std::span<const ParamSpec> broker_params() {
              .endless = "unlimited",
              .in_vain = needs_tries}),
         param<BrokerParams, &BrokerParams::counts_given_back>(
-            {.name = "counts_given_back",
+            {.name = "counts_requeues",
              .type = ParamType::boolean,
              .standard = true,
-             .meaning = "If true, a delivery that the handler requeues (nacks) counts toward `tries`. If "
-                        "false, only lost deliveries count.",
+             .meaning =
+                 "If true, a delivery that the handler requeues (nacks) counts toward `max_attempts`. If "
+                 "false, only lost deliveries count.",
              .source = "true everywhere except RabbitMQ quorum queues from 4.3",
              .in_vain = needs_somebody_who_gives_back}),
         param<BrokerParams, &BrokerParams::dead_letter_queue>(
@@ -591,11 +593,12 @@ std::span<const ParamSpec> broker_params() {
              .choices = kRequeueTo,
              .in_vain = needs_a_queue}),
     };
-    std::find_if(all.begin(), all.end(), [](const ParamSpec& spec) { return spec.name == "tries"; })->set =
-        [](std::any& params, const Value& value) {
-          set_param<BrokerParams, &BrokerParams::tries>(params, value);
-          std::any_cast<BrokerParams&>(params).states_tries = true;
-        };
+    std::find_if(all.begin(), all.end(), [](const ParamSpec& spec) {
+      return spec.name == "max_attempts";
+    })->set = [](std::any& params, const Value& value) {
+      set_param<BrokerParams, &BrokerParams::tries>(params, value);
+      std::any_cast<BrokerParams&>(params).states_tries = true;
+    };
     add_limit_params(all);
     add_product_quirks(all);
     add_topic_params(all);
@@ -623,7 +626,7 @@ Sentence lacked_by_product(const Board& board, std::size_t part, std::string_vie
     return {"is simulated, but {1} allows at most {2}", {product, std::to_string(most / 24h) + " d"}};
   if (param == "session_timeout" && kind_of_queues(params).has_positions && params.session_timeout < 6s)
     return "is simulated, but Kafka requires at least 6 s unless you lower `group.min.session.timeout.ms`";
-  if (param == "tries" && params.tries != INT64_MAX && !params.dead_letter_queue &&
+  if (param == "max_attempts" && params.tries != INT64_MAX && !params.dead_letter_queue &&
       limit_needs_dead_letters(*params.product))
     return {
         "is simulated, but {1} limits attempts only with a dead-letter queue; set \"dead_letter_queue\" to "

@@ -428,7 +428,7 @@ void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complai
   if (params.workers > most_workers(params)) {
     const std::string most = std::to_string(most_workers(params));
     complaints.push_back(
-        {"workers",
+        {concurrency_key(params),
          {params.workers == 1 ? "is {1} worker, but its machine runs at most {2} (50 per vcpu)"
                               : "is {1} workers, but its machine runs at most {2} (50 per vcpu)",
           {std::to_string(params.workers), most}}});

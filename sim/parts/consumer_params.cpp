@@ -16,7 +16,7 @@ constexpr std::array<std::string_view, 3> kOnConnectionLoss{"stop", "finish", "f
 constexpr std::array<std::string_view, 3> kRestOfBatch{"handle", "report", "omit"};
 constexpr std::array<std::string_view, 2> kRenews{"held", "running"};
 constexpr std::array<std::string_view, 2> kCommits{"own_offset", "lowest_open"};
-constexpr std::array<std::string_view, 5> kOnFailure{"requeue", "refuse", "ack", "leave", "crash"};
+constexpr std::array<std::string_view, 5> kOnFailure{"requeue", "reject", "ack", "leave", "crash"};
 
 bool has_step(const Board& board, std::size_t part, StepRole role) {
   const std::vector<BoardStep>& steps = board.parts[part].steps;
@@ -199,7 +199,7 @@ Sentence takes_one_by_one(const Board& board, std::size_t part) {
 Sentence lists_no_failures(const Board& board, std::size_t part) {
   if (Sentence why = takes_one_by_one(board, part); !why.empty()) return why;
   if (board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)}).lists_failures) return {};
-  return "does nothing without \"lists_failures\"";
+  return "does nothing without \"partial_batch_response\"";
 }
 
 Sentence spent_by_no_step(const Board& board, std::size_t part) {
@@ -229,9 +229,9 @@ ParamSpec consumer_param(ParamSpec spec) {
   return param<ConsumerParams, Member>(spec);
 }
 
-void add_capacity_params(std::vector<ParamSpec>& all) {
+void add_capacity_params(std::vector<ParamSpec>& all, const ConsumerParams& defaults) {
   all.push_back(consumer_param<&ConsumerParams::workers>(
-      {.name = "workers",
+      {.name = concurrency_key(defaults),
        .type = ParamType::count,
        .standard = std::int64_t{1},
        .least = std::int64_t{1},
@@ -252,7 +252,7 @@ void add_capacity_params(std::vector<ParamSpec>& all) {
        .meaning =
            "Maximum deliveries that each process holds, running or buffered (RabbitMQ prefetch count).",
        .source = "RabbitMQ's default of 0 is unlimited",
-       .unset = "unlimited on a connection broker, otherwise workers times batch",
+       .unset = "unlimited on a connection broker, otherwise concurrency times batch",
        .endless = "unlimited",
        .in_vain = of_handler<never>}));
   all.push_back(consumer_param<&ConsumerParams::batch>(
@@ -270,7 +270,7 @@ void add_capacity_params(std::vector<ParamSpec>& all) {
     std::any_cast<ConsumerParams&>(params).states_batch = true;
   };
   all.push_back(consumer_param<&ConsumerParams::lists_failures>(
-      {.name = "lists_failures",
+      {.name = "partial_batch_response",
        .type = ParamType::boolean,
        .standard = false,
        .meaning = "If true, only the failed messages of a batch are redelivered (partial batch response). If "
@@ -280,7 +280,8 @@ void add_capacity_params(std::vector<ParamSpec>& all) {
   all.push_back(consumer_param<&ConsumerParams::stated_rest_of_batch>(
       {.name = "rest_of_batch",
        .type = ParamType::choice,
-       .meaning = "With `lists_failures`, what happens to the messages after a failed one. handle: the batch "
+       .meaning = "With `partial_batch_response`, what happens to the messages after a failed one. handle: "
+                  "the batch "
                   "continues. report: it stops, and reports them as failed. omit: it stops without reporting "
                   "them, so they are acknowledged.",
        .source = "the Lambda developer guide prescribes report for FIFO queues",
@@ -507,7 +508,7 @@ Sentence pointless_compensation(const Board& board, std::size_t part) {
       (board.parts[index(broker)].tries != INT64_MAX &&
        (params.on_failure == OnFailure::leave || board.params<BrokerParams>(broker).counts_given_back));
   if (!refuses && !has_last_try)
-    return R"(does not run after a failure, because the message is retried without limit; limit the attempts, or set "on_failure": "refuse")";
+    return R"(does not run after a failure, because the message is retried without limit; limit the attempts, or set "on_failure": "reject")";
   return ignored_options(board, worker, true);
 }
 
@@ -526,7 +527,7 @@ ParamSpec replicas_param() {
 std::vector<ParamSpec> consumer_params(const ConsumerParams& defaults,
                                        std::string_view handling_time_source) {
   std::vector<ParamSpec> all;
-  add_capacity_params(all);
+  add_capacity_params(all, defaults);
   add_handler_params(all, defaults, handling_time_source);
   add_connection_params(all);
   add_renewal_params(all);

@@ -23,4 +23,9 @@ void adapt_consumer(Board& board, PartId part);
 void check_consumer(const Board& board, PartId part, std::vector<PartKind::Complaint>& complaints);
 void lay_out_consumer(Board& board, PartId part);
 
+// Returns the key of ConsumerParams::workers. A provider's "concurrency" limits the requests of its callers.
+inline std::string_view concurrency_key(const ConsumerParams& params) {
+  return params.is_provider ? "workers" : "concurrency";
+}
+
 }  // namespace ackboard

@@ -216,7 +216,7 @@ void lay_out_users(Board& board, PartId id) {
 
 extern const PartKind users_part;
 const PartKind users_part = part_kind<UsersParams, UsersState>({
-    .name = "users",
+    .name = "producer",
     .meaning = "Producers: they create jobs and publish them to a broker.",
     .role = Role::publisher,
     .can_crash = false,

@@ -72,7 +72,7 @@ Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_vi
   if (param == "handler" && params.handler.preset == "powertools")
     return "assumes that `event_key_jmespath` selects the business ID; without it, Powertools hashes the "
            "whole SQS record, which changes with each delivery";
-  if (param == "lists_failures" && params.lists_failures && !params.stated_rest_of_batch &&
+  if (param == "partial_batch_response" && params.lists_failures && !params.stated_rest_of_batch &&
       params.rest_of_batch == RestOfBatch::report)
     return "assumes that the function stops at a failed message and reports the rest too; set "
            "\"rest_of_batch\" to what your code does";

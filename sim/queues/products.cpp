@@ -15,7 +15,7 @@ constexpr std::int64_t kUnlimited = INT64_MAX;
 
 constexpr Duration kQuorumSavesAcksAfter = 100ms;
 constexpr Duration kKeptBySqs = 4 * 24h;
-constexpr std::string_view kNotAtRabbitMq = "unsettled_limit message_groups";
+constexpr std::string_view kNotAtRabbitMq = "max_in_flight message_groups";
 
 struct QueueProduct {
   ProductFacts facts;
@@ -69,7 +69,7 @@ constexpr auto kSidekiqRetries = [] {
   return pauses;
 }();
 constexpr std::string_view kNotAtSenders =
-    "drops_repeats_for length_limit unsettled_limit message_groups time_to_live";
+    "deduplication_window length_limit max_in_flight message_groups time_to_live";
 
 // Append a new product at the end.
 constexpr QueueProduct kQueueProducts[] = {
@@ -111,12 +111,12 @@ constexpr QueueProduct kQueueProducts[] = {
      .overshoot = 1,
      .ack_timeout_cancels = true},
     {.facts = {"sqs-standard",
-               "Amazon SQS standard queue. `lease` is the visibility timeout; `tries` is the redrive "
+               "Amazon SQS standard queue. `lease` is the visibility timeout; `max_attempts` is the redrive "
                "policy's `maxReceiveCount`.",
                "SQS developer guide; measured on an emulator, not on AWS"},
      .kind = "lease",
      .late_ack = LateAck::accepted_if_latest,
-     .lacks = "drops_repeats_for length_limit message_groups",
+     .lacks = "deduplication_window length_limit message_groups",
      .time_to_live = kKeptBySqs,
      .longest_lease = 12h,
      .longest_retention = 14 * 24h,
@@ -139,7 +139,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .limit_needs_dead_letters = true,
      .client = {.stops_batch = true, .leaves_failed = true}},
     {.facts = {"service-bus",
-               "Azure Service Bus. `lease` is the lock duration; `tries` is `MaxDeliveryCount`. Its "
+               "Azure Service Bus. `lease` is the lock duration; `max_attempts` is `MaxDeliveryCount`. Its "
                "processor renews locks for 5 min; set `renew_every` to model renewal.",
                "learn.microsoft.com, Service Bus; not measured"},
      .kind = "lease",
@@ -147,7 +147,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .dead_letter_queue = true,
      .lease = 60s,
      .pushes = true,
-     .lacks = "length_limit unsettled_limit",
+     .lacks = "length_limit max_in_flight",
      .longest_lease = 5min,
      .promises_order = false,
      .limit_needs_dead_letters = true,
@@ -161,7 +161,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .lease = 10s,
      .pushes = true,
      .buffer = "1,000",
-     .lacks = "drops_repeats_for length_limit unsettled_limit",
+     .lacks = "deduplication_window length_limit max_in_flight",
      .time_to_live = 7 * 24h,
      .longest_lease = 10min,
      .names_messages = true,
@@ -170,7 +170,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .max_renewal = 1h,
      .redelivers_group = true},
     {.facts = {"jetstream",
-               "NATS JetStream. `lease` is `AckWait`, `tries` is `MaxDeliver`, and `unsettled_limit` is "
+               "NATS JetStream. `lease` is `AckWait`, `max_attempts` is `MaxDeliver`, and `max_in_flight` is "
                "`MaxAckPending`. Late acknowledgments count. Set `pushes` to false for a client that calls "
                "`fetch`.",
                "measured on nats-server 2.9.10; the default `MaxAckPending` is from its source"},
@@ -192,7 +192,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .late_ack = LateAck::accepted_if_latest,
      .returns_at_disconnect = true,
      .outlives_crash = OutlivesCrash::nothing,
-     .lacks = "drops_repeats_for length_limit unsettled_limit message_groups time_to_live"},
+     .lacks = "deduplication_window length_limit max_in_flight message_groups time_to_live"},
     {.facts = {"celery-redis",
                "Celery on Redis with `acks_late`. `lease` is `visibility_timeout`. A sweep requeues up to 10 "
                "expired "
@@ -207,7 +207,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .pushes = true,
      .outlives_crash = OutlivesCrash::nothing,
      .buffer = "4 per worker",
-     .lacks = "drops_repeats_for length_limit unsettled_limit message_groups",
+     .lacks = "deduplication_window length_limit max_in_flight message_groups",
      .on_failure = OnFailure::ack,
      .sweep_limit = 10,
      .client = {.acks_on_crash = true}},
@@ -218,7 +218,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .kind = "lease",
      .late_ack = LateAck::accepted,
      .outlives_crash = OutlivesCrash::nothing,
-     .lacks = "unsettled_limit message_groups time_to_live",
+     .lacks = "max_in_flight message_groups time_to_live",
      .on_failure = OnFailure::leave},
     {.facts = {"kafka",
                "An Apache Kafka topic with a consumer group. A partition's next owner resumes from the last "
@@ -237,7 +237,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .time_to_live = 7 * 24h},
     {.facts = {"kafka-librdkafka",
                "Kafka with a client built on librdkafka, such as confluent-kafka. Its producer is not "
-               "idempotent unless you set `enable.idempotence` (`drops_retries`). Set `auto_ack` on a worker "
+               "idempotent unless you set `enable.idempotence` (`idempotent_producer`). Set `auto_ack` on a "
+               "worker "
                "that keeps the default `enable.auto.offset.store`.",
                "librdkafka's CONFIGURATION.md; measured with 2.0.2 and its mock cluster"},
      .kind = "offset",
@@ -277,9 +278,11 @@ constexpr QueueProduct kQueueProducts[] = {
      .retry_schedule = kSlackRetries},
     {.facts =
          {"bullmq",
-          "BullMQ on Redis. `lease` is `lockDuration`, which workers renew. `tries` is `maxStalledCount` + "
+          "BullMQ on Redis. `lease` is `lockDuration`, which workers renew. `max_attempts` is "
+          "`maxStalledCount` + "
           "1, and the dead-letter queue is the failed set. A job that throws is not retried; for `attempts`, "
-          "set `tries` and the worker's `on_failure`. The model counts stalls and failures together, and "
+          "set `max_attempts` and the worker's `on_failure`. The model counts stalls and failures together, "
+          "and "
           "does not wait for `stalledInterval`. Without `appendonly`, jobs are kept only in memory.",
           "BullMQ 6.2 source, worker.ts and job.ts; not measured"},
      .kind = "lease",
@@ -289,17 +292,18 @@ constexpr QueueProduct kQueueProducts[] = {
      .lacks = "length_limit time_to_live",
      .on_failure = OnFailure::refuse,
      .client = {.renews = true}},
-    {.facts = {"sidekiq",
-               "Open-source Sidekiq, with 5 threads per process. A crash loses the running jobs. A job that "
-               "raises is retried 25 times in about 20 days; `tries` is `retry` + 1, and the dead-letter "
-               "queue is the dead set. Without `appendonly`, jobs are kept only in memory. The requeue at a "
-               "graceful shutdown and Sidekiq Pro's `super_fetch` are not modeled.",
-               "Sidekiq 8.1 source, fetch.rb and job_retry.rb; not measured"},
+    {.facts =
+         {"sidekiq",
+          "Open-source Sidekiq, with 5 threads per process. A crash loses the running jobs. A job that "
+          "raises is retried 25 times in about 20 days; `max_attempts` is `retry` + 1, and the dead-letter "
+          "queue is the dead set. Without `appendonly`, jobs are kept only in memory. The requeue at a "
+          "graceful shutdown and Sidekiq Pro's `super_fetch` are not modeled.",
+          "Sidekiq 8.1 source, fetch.rb and job_retry.rb; not measured"},
      .kind = "lease",
      .tries = 26,
      .dead_letter_queue = true,
      .outlives_crash = OutlivesCrash::nothing,
-     .lacks = "length_limit unsettled_limit message_groups",
+     .lacks = "length_limit max_in_flight message_groups",
      .promises_order = false,
      .retry_schedule = kSidekiqRetries,
      .client = {.workers = 5},

@@ -147,7 +147,7 @@ void check_endpoint(const Board& board, const Link& link, std::vector<PartKind::
 void check_sender(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
   if (board.params<BrokerParams>(id).states_tries)
     complaints.push_back(
-        {"tries", "does not apply to a webhook sender; list its retries in \"retry_schedule\""});
+        {"max_attempts", "does not apply to a webhook sender; list its retries in \"retry_schedule\""});
   for (const LinkId each : board.parts[index(id)].links) {
     const Link& link = board.links[index(each)];
     if (link.talk == Talk::consuming && link.first_replica == index(each))

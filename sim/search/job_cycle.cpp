@@ -17,12 +17,13 @@ constexpr std::size_t kMostPhases = 64;
 // the clock, the job's number or other jobs' keys.
 constexpr std::string_view kCycleParams =
     " jobs arrivals confirms confirm_timeout publishes reconnect_round_trips persistent mandatory product "
-    "redelivery tries counts_given_back dead_letter_queue lease backoff returns_after pushes late_ack "
-    "ack_covers_earlier requeue_to ack_timeout unsettled_limit length_limit overflow time_to_live "
-    "dead_letters_expired names_messages drops_repeats_for known_by forgets_settled drops_retries "
-    "saves_acks_after returns_at_disconnect outlives_crash ack_timeout_cancels checks_tries_at_read "
+    "redelivery max_attempts counts_requeues dead_letter_queue lease backoff returns_after pushes late_ack "
+    "ack_covers_earlier requeue_to ack_timeout max_in_flight length_limit overflow time_to_live "
+    "dead_letters_expired names_messages deduplication_window deduplicate_by forgets_settled "
+    "idempotent_producer "
+    "saves_acks_after returns_at_disconnect survives_crash ack_timeout_cancels checks_tries_at_read "
     "overshoot response_timeout retry_schedule vcpu memory price replicas workers prefetch batch "
-    "lists_failures handler handling_time unique_record record_kept_for isolation on_connection_loss "
+    "partial_batch_response handler handling_time unique_record record_kept_for isolation on_connection_loss "
     "resubscribes on_failure requeue_after retry_pause renew_every renews max_renewal ack_every auto_ack "
     "gives_up_after timeout idempotency_keys requires_key keys_kept_for remembers_errors compares_amount "
     "acks_on_crash rest_of_batch dead_letter_retention ";
@@ -32,7 +33,9 @@ bool tells_jobs_apart(const Board& board, PartId id) {
   const Part& part = board.parts[index(id)];
   const std::any defaults = part.kind->defaults();
   for (const ParamSpec& spec : part.kind->params()) {
-    const bool is_allowed = kCycleParams.find(" " + std::string(spec.name) + " ") != std::string_view::npos;
+    // The "concurrency" of a called part makes jobs wait for each other, but that of a worker is its threads.
+    const bool is_allowed = kCycleParams.find(" " + std::string(spec.name) + " ") != std::string_view::npos ||
+                            (spec.name == "concurrency" && part.kind->name == "worker");
     if (!is_allowed && !(spec.get(part.params) == spec.get(defaults))) return true;
   }
   if (const auto* users = std::any_cast<UsersParams>(&part.params))

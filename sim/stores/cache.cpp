@@ -265,7 +265,7 @@ std::span<const ParamSpec> cache_params() {
   static constexpr ProductFacts kCaches[] = {
       {"redis",
        "Redis with its default snapshots, so a crash erases recent keys. With `appendonly yes`, set "
-       "`outlives_crash` to everything.",
+       "`survives_crash` to everything.",
        "measured on Redis 7.0.15"},
       {"dynamodb",
        "Amazon DynamoDB with conditional writes. A `ttl` means that the condition compares the expiry time; "

@@ -256,7 +256,7 @@ std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration ke
 
 ParamSpec outlives_crash_spec(decltype(ParamSpec::in_vain) in_vain) {
   static constexpr std::string_view kSurvivors[] = {"everything", "nothing"};
-  return {.name = "outlives_crash",
+  return {.name = "survives_crash",
           .type = ParamType::choice,
           .standard = std::int64_t{0},
           .meaning =

@@ -1,7 +1,7 @@
 // ackboard catalog: what a scenario can name.
 #include <nlohmann/json.hpp>
 
-#include "io/text/usual_terms.hpp"
+#include "io/text/older_names.hpp"
 #include "report/reference/catalog.hpp"
 #include "sim/fault.hpp"
 #include "sim/handler.hpp"
@@ -17,10 +17,10 @@ namespace ackboard::testing::cli_catalog_test {
 namespace {
 
 template <class Kinds>
-void check_named(const nlohmann::json& entries, const Kinds& kinds) {
+void check_named(const nlohmann::json& entries, const Kinds& kinds, NameScope scope = NameScope::word) {
   REQUIRE(entries.size() == kinds.size());
   std::size_t i = 0;
-  for (const auto* kind : kinds) CHECK(entries[i++]["name"] == kind->name);
+  for (const auto* kind : kinds) CHECK(entries[i++]["name"] == report_name(kind->name, scope));
 }
 
 }  // namespace
@@ -33,7 +33,7 @@ TEST_CASE("the catalog has every declared kind, in the order of the lists") {
   check_named(json["faults"], fault_kinds());
   check_named(json["protocols"], protocol_kinds());
   check_named(json["steps"], written_step_kinds());
-  check_named(json["measures"], measure_kinds());
+  check_named(json["measures"], measure_kinds(), NameScope::measure);
   CHECK(json["handlers"].size() == handler_presets().size());
 }
 
@@ -45,7 +45,7 @@ TEST_CASE("every format of the catalog has every parameter") {
     for (const ParamSpec& spec : kind->params()) {
       CAPTURE(spec.name);
       CHECK(contains(text.out, spec.name));
-      CHECK(contains(json.out, "\"name\": \"" + std::string(spec.name) + "\""));
+      CHECK(contains(json.out, "\"name\": \"" + report_name(spec.name, scope_of_part(kind->name)) + "\""));
       CHECK(contains(markdown.out, "| `" + std::string(spec.name) + "` |"));
     }
   }
@@ -54,7 +54,7 @@ TEST_CASE("every format of the catalog has every parameter") {
 TEST_CASE("the reference describes each parameter of an entry, or links to an entry that does") {
   const std::string page = catalog_markdown(catalog());
   const auto section_of = [&page](std::string_view name) {
-    const std::size_t from = page.find("\n### `" + std::string(usual_name(name)) + "`\n");
+    const std::size_t from = page.find("\n### `" + std::string(name) + "`\n");
     REQUIRE(from != std::string::npos);
     return page.substr(from, page.find("\n##", from + 1) - from);
   };
@@ -62,7 +62,7 @@ TEST_CASE("the reference describes each parameter of an entry, or links to an en
     for (const CatalogEntry& entry : group.entries) {
       for (const CatalogParam& param : entry.params) {
         CAPTURE(entry.name, param.name);
-        const std::string name = in_usual_terms("`" + std::string(param.name) + "`");
+        const std::string name = "`" + std::string(param.name) + "`";
         std::string section = section_of(entry.name);
         if (!contains(section, "\n| " + name + " |")) {
           const std::size_t link = section.rfind("](#", section.rfind(name));
@@ -71,7 +71,7 @@ TEST_CASE("the reference describes each parameter of an entry, or links to an en
         }
         const std::size_t row = section.find("\n| " + name + " |");
         REQUIRE(row != std::string::npos);
-        const std::string standard(param.standard.empty() ? "required" : usual_name(param.standard));
+        const std::string standard(param.standard.empty() ? "required" : param.standard);
         CHECK(contains(section.substr(row, section.find('\n', row + 1) - row), "| " + standard + " |"));
       }
     }

@@ -90,7 +90,9 @@ TEST_CASE("levels show tells a program the same") {
   CHECK(json["par"]["steps"].is_null());
   CHECK(json["par"]["goals"]["completion_time"] == level.lesson.par.goals.front().text);
   CHECK(json["scenario"]["name"] == level.name);
-  CHECK(json["solution"].dump() == nlohmann::json::parse(solution_of(1)).dump());
+  auto solution = nlohmann::json::parse(solution_of(1));
+  solution["board"]["customers"]["kind"] = "users";  // a JSON report keeps the older name
+  CHECK(json["solution"].dump() == solution.dump());
   CHECK(json["idea"] == level.lesson.idea);
 }
 
@@ -103,8 +105,8 @@ TEST_CASE("the board of a level is a scenario that can be run and judged") {
 }
 
 TEST_CASE("levels prints the manual's terms, and its JSON keeps the stored ones") {
-  const std::string board = board_of("poison", R"("tries": "unlimited")", R"("tries": 2)");
-  CHECK(contains(board, R"("kind": "users")"));
+  const std::string board = board_of("poison", R"("max_attempts": "unlimited")", R"("max_attempts": 2)");
+  CHECK(contains(board, R"("kind": "producer")"));
   CHECK(says(levels({"show", "poison"}).out, "queue.max_attempts: 1, 2"));
   CHECK(says(levels({"show", "two-hands"}).out, "worker.concurrency: 2, 3"));
   CHECK(says(levels({"check", "--level", "poison", "--board", "-"}, board).out,
@@ -114,7 +116,7 @@ TEST_CASE("levels prints the manual's terms, and its JSON keeps the stored ones"
   CHECK(json["changes"][0] == "queue.tries: unlimited -> 2");
   CHECK(json["scenario"]["board"]["queue"]["tries"] == 2);
   CHECK(nlohmann::json::parse(levels({"code", json["code"].get<std::string>()}).out).dump() ==
-        json["scenario"].dump());
+        nlohmann::json::parse(board).dump());
 }
 
 TEST_CASE("a right board wins three stars, and the status says so") {
@@ -292,7 +294,7 @@ TEST_CASE("an answer to a retired level is reported as such, and so are its erro
 TEST_CASE("a reused name shows the current level, and the retired one has a name of its own") {
   CHECK(says(levels({"show", "poison"}).out, "(poison), chapter"));
   CHECK(says(levels({"show", "poison-v1"}).out, "(poison-v1), retired"));
-  CHECK(says(levels({"list"}).out, "poison-v1"));
+  CHECK_FALSE(says(levels({"list"}).out, "poison-v1"));
   CHECK(says(levels({"show", "the-other-ordre"}).error, "the-other-order"));
   CHECK(levels({"census", "--level", "poison-v1"}).status == 2);
 }

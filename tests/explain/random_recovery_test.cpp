@@ -172,7 +172,7 @@ std::map<What, int> check_random_boards(std::uint64_t first, std::uint64_t end,
     REQUIRE(stories[StoryKind::lost_write] == tally.lost_writes);
     check_counts_in_sentences(simulation);
     for (const char* name :
-         {"half_done", "undone", "declined", "wrong_totals", "below_minimum", "wrong_outcomes"}) {
+         {"partially_applied", "undone", "declined", "wrong_totals", "below_minimum", "wrong_outcomes"}) {
       const MeasureKind& measure = *find_measure_kind(name);
       INFO(name);
       if (measure.value(tally, board) > 0)

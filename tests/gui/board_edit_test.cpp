@@ -18,13 +18,13 @@
 namespace ackboard::board_edit_test {
 namespace {
 
-// Returns a board with users, a broker and a worker in a row, and further parts that have no links.
+// Returns a board with a producer, a broker and a worker in a row, and further parts that have no links.
 Node board_with(std::initializer_list<std::pair<const char*, const char*>> names_and_kinds) {
   Node board = value_from_text(kEmptyBoard);
-  for (const char* kind : {"users", "broker", "worker"})
+  for (const char* kind : {"producer", "broker", "worker"})
     board = with_part(board, *find_part_kind(kind), kind);
   for (const auto& [name, kind] : names_and_kinds) board = with_part(board, *find_part_kind(kind), name);
-  return with_link(with_link(board, "users", "broker"), "broker", "worker");
+  return with_link(with_link(board, "producer", "broker"), "broker", "worker");
 }
 
 std::string offered(const Node& board, const std::string& part) {
@@ -54,7 +54,7 @@ std::string errors_of(const Node& document) {
 TEST_CASE("a link is offered only if the kinds fit and no other link has its place", "[player][editor]") {
   Node board =
       board_with({{"a", "database"}, {"b", "database"}, {"events", "broker"}, {"bank", "payment_provider"}});
-  CHECK(offered(board, "users").empty());  // users have one broker
+  CHECK(offered(board, "producer").empty());  // a producer has one broker
   CHECK(offered(board, "worker") == "worker>a worker>b worker>events worker>bank ");
   CHECK(offered(board, "b") == "worker>b ");
   board = with_link(with_link(board, "worker", "a"), "worker", "bank");
@@ -133,7 +133,7 @@ TEST_CASE("an edit leaves no fault that names a missing replica, link, step or j
   CHECK(removed_by("worker", "replicas", "1") == 2);
   CHECK(text_at(faults()[0], "link") == "worker->db");
   CHECK(removed_by("worker", "handler", R"(["effect", "ack"])") == 1);
-  CHECK(removed_by("users", "jobs", "4") == 1);
+  CHECK(removed_by("producer", "jobs", "4") == 1);
   REQUIRE(faults().size() == 2);
   CHECK(node_at(faults()[1], "job").text == "99");  // no edit caused this error
   session.undo();

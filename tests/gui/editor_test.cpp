@@ -82,8 +82,8 @@ class User {
   }
 
   void add_small_board() {
-    for (const char* kind : {"users", "broker", "worker"}) add(kind);
-    link("users", "broker");
+    for (const char* kind : {"producer", "broker", "worker"}) add(kind);
+    link("producer", "broker");
     link("broker", "worker");
   }
 
@@ -116,14 +116,14 @@ class User {
 };
 
 void build_shop(User& user) {
-  for (const char* kind : {"users", "broker", "worker", "database", "payment_provider", "service"})
+  for (const char* kind : {"producer", "broker", "worker", "database", "payment_provider", "service"})
     user.add(kind);
   user.photograph("2-parts");
   user.select("service", "settings");
   user.type("part name", "mail");
   user.select("payment_provider", "settings");
   user.type("part name", "cards");
-  user.link("users", "broker");
+  user.link("producer", "broker");
   user.link("broker", "worker");
   user.link("database", "worker");  // the direction does not matter
   user.link("worker", "cards");
@@ -247,12 +247,12 @@ TEST_CASE("a refused link says why and changes nothing", "[player][editor]") {
   user.add_small_board();
   user.add("database");
   const std::string before = user.text();
-  user.link("users", "database");
+  user.link("producer", "database");
   CHECK(user.text() == before);
-  CHECK_THAT(user.driver.text(), Catch::Contains("The link cannot join “users” to “database”"));
+  CHECK_THAT(user.driver.text(), Catch::Contains("The link cannot join “producer” to “database”"));
   user.select("database", "links");
   CHECK(user.driver.sees("add link worker->database"));
-  CHECK_FALSE(user.driver.sees("add link users->database"));
+  CHECK_FALSE(user.driver.sees("add link producer->database"));
 }
 
 TEST_CASE("undo and redo cover every kind of edit", "[player][editor]") {
@@ -265,8 +265,8 @@ TEST_CASE("undo and redo cover every kind of edit", "[player][editor]") {
     CHECK(user.text() != texts.back());
     texts.push_back(user.text());
   };
-  user.select("users", "settings");
-  user.type("users entities", "2"), changed();
+  user.select("producer", "settings");
+  user.type("producer entities", "2"), changed();
   user.select("worker", "settings");
   user.type("worker vcpu", "4"), changed();
   user.type("part name", "billing"), changed();
@@ -323,15 +323,15 @@ TEST_CASE("a field keeps its text when the user clicks elsewhere, but not after 
   CHECK(user.driver.sees("part worker"));
   user.press("part name");
   user.driver.type("billing");
-  user.press("part users");
+  user.press("part producer");
   CHECK(user.driver.sees("part billing"));
-  CHECK(user.player.selection.part == "users");
+  CHECK(user.player.selection.part == "producer");
 }
 
 TEST_CASE("another template does not replace an unsaved board without asking", "[player][editor]") {
   User user(1280, 720);
   user.start("Empty board");
-  user.add("users");
+  user.add("producer");
   const std::string board = user.text(), design = "design " + std::string(design_files().front().name);
   user.start(design);
   user.press("Stay");
@@ -364,7 +364,7 @@ TEST_CASE("a board can be built with the keyboard alone", "[player][editor]") {
       driver.key(function_key(6));
     driver.press_by_keyboard(name);
   };
-  for (const char* kind : {"users", "broker", "worker", "cache"}) {
+  for (const char* kind : {"producer", "broker", "worker", "cache"}) {
     press_in("add part", "add part");
     driver.press_by_keyboard(std::string("add part ") + kind);
   }
@@ -374,7 +374,7 @@ TEST_CASE("a board can be built with the keyboard alone", "[player][editor]") {
   for (int part = 0; part < 2; ++part) driver.letter('P');
   REQUIRE(user.player.selection.part == "broker");
   press_in("close drawer", "tab links");
-  driver.press_by_keyboard("add link users->broker");
+  driver.press_by_keyboard("add link producer->broker");
   driver.press_by_keyboard("add link broker->worker");
   CHECK(user.player.session.problems().empty());
   CHECK(driver.sees("play"));
@@ -440,11 +440,11 @@ TEST_CASE("a scheduler, a compensation and a balance are built in the editor", "
   REQUIRE(session.problems().empty());
   CHECK(board().schedulers.size() == 1);
 
-  user.select("users", "settings");
-  user.type("users entities", "1");
-  user.type("users amount", "-19");
-  user.type("users opening", "10");
-  user.type("users minimum", "-100");
+  user.select("producer", "settings");
+  user.type("producer entities", "1");
+  user.type("producer amount", "-19");
+  user.type("producer opening", "10");
+  user.type("producer minimum", "-100");
   REQUIRE(session.problems().empty());
   CHECK(board().users_of(JobId{0}).amount == -19);
   CHECK(board().users_of(JobId{0}).minimum == -100);

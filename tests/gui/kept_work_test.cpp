@@ -193,7 +193,7 @@ TEST_CASE("edits go into the text that was opened, which keeps its comments and 
   const Session& session = driver.player.session;
   driver.player.open_text(source, {});
   CHECK(with_edits_written(session.source(), session.edits().document()) == source);
-  driver.player.session.set_value({"board", "worker", "workers"}, value_from_text("3"), "");
+  driver.player.session.set_value({"board", "worker", "concurrency"}, value_from_text("3"), "");
   std::string expected = source;
   expected[expected.find("2, \"handler")] = '3';
   CHECK(with_edits_written(session.source(), session.edits().document()) == expected);

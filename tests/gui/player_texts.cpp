@@ -13,7 +13,6 @@
 #include "io/files/embedded.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/text/quoted_text.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
 #include "levels/level/level.hpp"
 #include "sim/measure_kind.hpp"
@@ -130,9 +129,9 @@ void add_designs(Texts& texts) {
 
 void add_names(Texts& texts, std::span<const ParamSpec> params) {
   for (const ParamSpec& spec : params) {
-    add(texts, name_as_words(usual_name(spec.name)));
+    add(texts, name_as_words(spec.name));
     add(texts, spec.endless);
-    for (const std::string_view choice : spec.choices) add(texts, name_as_words(usual_name(choice)));
+    for (const std::string_view choice : spec.choices) add(texts, name_as_words(choice));
   }
 }
 
@@ -148,7 +147,7 @@ void add_declarations(Texts& texts) {
   for (const PartKind* kind : part_kinds()) {
     for (const std::string_view text : {kind->meaning, kind->effect.done, kind->effect.noun})
       add(texts, text);
-    add(texts, name_as_words(usual_name(kind->name)));
+    add(texts, name_as_words(kind->name));
     add_params(texts, kind->params());
   }
   for (const FaultKind* kind : fault_kinds()) {

@@ -80,7 +80,7 @@ TEST_CASE("a result names what the learner can change", "[player][idea]") {
   SECTION("the neighbors of a poison message") {
     driver.open_to_build("poison");
     set(driver, "queue", "dead_letter_queue", "true");
-    set(driver, "queue", "tries", "3");
+    set(driver, "queue", "max_attempts", "3");
     driver.run_to_verdict();
     CHECK(causes(driver).starts_with("Dan"));
     CHECK_FALSE(contains(causes(driver), "\nCleo"));

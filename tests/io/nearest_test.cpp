@@ -72,10 +72,10 @@ TEST_CASE("nothing is proposed where nothing is near") {
 }
 
 TEST_CASE("a word of a broker or a provider leads to ours") {
-  constexpr std::array<std::string_view, 6> kBroker = {"lease", "late_ack",  "tries", "dead_letter_queue",
-                                                       "ack",   "on_failure"};
+  constexpr std::array<std::string_view, 6> kBroker = {
+      "lease", "late_ack", "max_attempts", "dead_letter_queue", "ack", "on_failure"};
   CHECK(nearest_name("visibilityTimeout", kBroker) == "lease");
-  CHECK(nearest_name("maxReceiveCount", kBroker) == "tries");
+  CHECK(nearest_name("maxReceiveCount", kBroker) == "max_attempts");
   CHECK(nearest_name("x-delivery-limit", kBroker).empty());
   CHECK(nearest_name("DLQ", kBroker) == "dead_letter_queue");
   CHECK(nearest_name("basic.nack", kBroker) == "on_failure");

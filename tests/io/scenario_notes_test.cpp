@@ -38,7 +38,7 @@ TEST_CASE("a value that makes no difference in any variant is noted") {
         "9:71 board.broker.lease: does nothing on a connection broker, which has no leases; it needs "
         "\"redelivery\": \"lease\"\n");
   CHECK(noted("\"tries\": 5", "\"tries\": \"unlimited\", \"dead_letter_queue\": true")
-            .starts_with("9:105 board.broker.dead_letter_queue: does nothing with unlimited tries"));
+            .starts_with("9:105 board.broker.dead_letter_queue: does nothing with unlimited attempts"));
   CHECK(noted("\"jobs\": 10",
               "\"jobs\": 10, \"confirms\": false, \"publishes\": 2, \"confirm_timeout\": \"1 s\"") ==
         "8:76 board.users.publishes: does nothing without confirms: each job is published once\n"
@@ -90,7 +90,7 @@ TEST_CASE("a handler that can never do its work is noted") {
 
 TEST_CASE("a fault that can never come is noted") {
   CHECK(noted_fault(R"({"kind": "lose", "what": "acknowledgment", "job": 4, "delivery": 9})") ==
-        "16:79 faults.0.delivery: never matches: a message is delivered at most 5 times (tries)\n");
+        "16:79 faults.0.delivery: never matches: a message is delivered at most 5 times (max_attempts)\n");
   CHECK(noted_fault(R"({"kind": "lose", "what": "acknowledgment", "job": 4, "message": 5})") ==
         "16:78 faults.0.message: never matches: a job is published at most 3 times\n");
   CHECK(noted_fault(R"({"kind": "lose", "what": "acknowledgment", "job": 11})") ==
@@ -148,7 +148,7 @@ TEST_CASE("a variant that removes what is not there is noted, with what it may h
     return out;
   };
   CHECK(with(R"("broker": {"treis": null})") ==
-        "variants.id-check.board.broker.treis: removes nothing: there is no \"treis\" here [tries]\n");
+        "variants.id-check.board.broker.treis: removes nothing: there is no \"treis\" here [max_attempts]\n");
   CHECK(with(R"("brokers": null)") ==
         "variants.id-check.board.brokers: removes nothing: there is no \"brokers\" here [broker]\n");
   CHECK(with(R"("broker": {"tries": null})").empty());

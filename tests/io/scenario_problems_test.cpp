@@ -52,7 +52,7 @@ TEST_CASE("wrong names are told where they stand, with the nearest right one") {
   CHECK(told("\"expect\": \"miss\"", "\"expect\": \"mis\"") ==
         "19:77 variants.every-delivery.expect: Expected \"pass\" or \"fail\", or the goal that must fail: "
         "{\"fail\": "
-        "\"duplicates\"}, found \"mis\". -> miss\n");
+        "\"duplicates\"}, found \"mis\". -> fail\n");
   CHECK(told("\"expect\"", "\"expects\"").ends_with(" -> expect\n"));
 }
 

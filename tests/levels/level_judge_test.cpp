@@ -52,7 +52,7 @@ TEST_CASE("every offence is told, with its place") {
                "handler": ["effect", {"step": "ack", "takes": "1 s"}]}})") ==
       "1:47 board.users.jobs: This cannot be changed on this level; expected 8.\n"
       "2:64 board.broker.lease: This level allows 1 s, 5 s or 30 s.\n"
-      "2:80 board.broker.tries: This cannot be changed on this level; expected 5.\n"
+      "2:80 board.broker.max_attempts: This cannot be changed on this level; expected 5.\n"
       "3:55 board.payments.workers: This level allows 1, 2, 4 or 8.\n"
       "4:27 board.payments.handler: The step {\"step\": \"ack\", \"takes\": \"1 s\"} cannot be used on this "
       "level; expected \"begin\", \"check\", \"record\", \"effect\", \"commit\" or \"ack\".\n");

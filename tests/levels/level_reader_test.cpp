@@ -248,7 +248,7 @@ TEST_CASE("the variants of a level are the untouched board, the solution and exp
         "39:37 variants.untouched.until: The untouched board is that of the file; nothing may be changed "
         "here.\n");
   CHECK(spoilt("\"less\": {\"expect\": \"miss\", ", "\"less\": {") ==
-        "34:15 level.answers.less: A wrong answer needs \"expect\": \"miss\" in its variant.\n");
+        "34:15 level.answers.less: A wrong answer needs \"expect\": \"fail\" in its variant.\n");
   CHECK(spoilt("\"less\": {\"misses\"", "\"lass\": {\"misses\"") ==
         "34:7 level.answers.lass: There is no variant for an answer named \"lass\". -> less\n"
         "40:5 variants.less: This variant is not explained in \"answers\" of the level.\n");

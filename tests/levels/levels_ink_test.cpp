@@ -67,11 +67,11 @@ TEST_CASE(
 
 TEST_CASE("half-done: noted before the charge, a payment is booked and never paid") {
   const LevelRuns runs("half-done");
-  CHECK(runs.count(kUntouched, "half_done") == 1);
+  CHECK(runs.count(kUntouched, "partially_applied") == 1);
   CHECK(runs.count("charge-first", "jobs_charged_twice") == 1);
   CHECK(runs.count("added-without-notes", "jobs_charged_twice") == 0);
   CHECK(runs.count("added-without-notes", "duplicates") == 1);  // booked twice
-  CHECK(runs.count(kSolution, "half_done") == 0);
+  CHECK(runs.count(kSolution, "partially_applied") == 0);
   CHECK(runs.count(kSolution, "duplicates") == 0);
   CHECK(runs.count(kSolution, "record_peak") == 0);
 }
@@ -97,9 +97,9 @@ TEST_CASE(
 TEST_CASE(
     "the-out-tray: a note that is not committed with the payment is lost when the worker dies between") {
   const LevelRuns runs("the-out-tray");
-  CHECK(runs.count(kUntouched, "half_done") == 1);
-  CHECK(runs.count("note-last", "half_done") == 1);
-  CHECK(runs.count("note-after-the-ink", "half_done") == 0);  // this time
+  CHECK(runs.count(kUntouched, "partially_applied") == 1);
+  CHECK(runs.count("note-last", "partially_applied") == 1);
+  CHECK(runs.count("note-after-the-ink", "partially_applied") == 0);  // this time
   CHECK(runs.count("note-first", "suppressed") == 1);
   CHECK(runs.count(kSolution, "deliveries") == 13);
   CHECK(runs.count(kSolution, "effects of parcel") == 6);

@@ -21,9 +21,9 @@ TEST_CASE("the-lost-update: only the row lock keeps the balance right and above 
 
 TEST_CASE("the-wrong-refund: refunding always and refunding never each leave a job half done") {
   const LevelRuns level("the-wrong-refund");
-  CHECK(level.count("deduplicated", "half_done") == 1);
+  CHECK(level.count("deduplicated", "partially_applied") == 1);
   CHECK(level.count("deduplicated", "undone") == 1);
-  CHECK(level.count("no-refund", "half_done") == 1);
+  CHECK(level.count("no-refund", "partially_applied") == 1);
   CHECK(level.count("no-refund", "undone") == 0);
   CHECK(level.count(kSolution, "applied") == 5);
   CHECK(level.count(kSolution, "undone") == 1);

@@ -66,7 +66,7 @@ TEST_CASE("every broker product has terms of its own") {
 
 TEST_CASE("measures that do not explain themselves are defined") {
   const std::vector<std::string> definitions =
-      measure_definitions({find_measure_kind("duplicates"), find_measure_kind("half_done"),
+      measure_definitions({find_measure_kind("duplicates"), find_measure_kind("partially_applied"),
                            find_measure_kind("duplicates of charge")});
   REQUIRE(definitions.size() == 2);
   CHECK(definitions[0].starts_with("Partially applied: "));

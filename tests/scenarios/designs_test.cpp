@@ -59,7 +59,7 @@ TEST_CASE("a key that leaves the subscriber out lets one service stop the other"
   CHECK(named.count("effects of parcel") == 10);
   const Run shared = run_design(name, "shared-key");
   CHECK(shared.count("effects") == 10);  // of 20
-  CHECK(shared.count("half_done") == 10);
+  CHECK(shared.count("partially_applied") == 10);
 }
 
 TEST_CASE("a call that outlives its lease is made again, unless the partner knows its key") {
@@ -221,7 +221,7 @@ TEST_CASE("a late statement of an attempt that is over touches no other transact
       {"kind": "disconnect", "link": "queue->worker", "at": "3.5 s"}]})"),
                 {.keep = Keep::trace});
   CHECK(run.count("applied") == 10);
-  CHECK(run.count("half_done") == 0);
+  CHECK(run.count("partially_applied") == 0);
 }
 
 // The file's five delivery attempts do not outlast a slow provider together with a crash, so the queue gets
@@ -253,7 +253,7 @@ TEST_CASE("only the wallet with a locked read declines the third debit") {
 }
 
 TEST_CASE("the saga undoes a late order in full, and needs serializable to agree on one outcome", "[slow]") {
-  CHECK(run_design("order-saga", "confirm-always").count("half_done") == 1);
+  CHECK(run_design("order-saga", "confirm-always").count("partially_applied") == 1);
   CHECK(run_design("order-saga", "one-outcome").count("undone") == 1);
   const auto search = ackboard_says({"search", testing::source_path("scenarios/designs/order-saga.json"),
                                      "--faults", "1", "--set", "board.postgres.isolation=read_committed"});

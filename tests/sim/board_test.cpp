@@ -57,7 +57,7 @@ TEST_CASE("a board without users has no jobs") {
 TEST_CASE("a name is used once and is not empty") {
   BoardDraft draft = three_parts();
   draft.parts.push_back(draft_part("broker", "broker"));
-  draft.parts.push_back(draft_part("", "users"));
+  draft.parts.push_back(draft_part("", "producer"));
   CHECK(places(draft) == Places{"board.broker", "board", "board..jobs"});
 }
 

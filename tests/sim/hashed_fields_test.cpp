@@ -26,7 +26,7 @@ Board board_with_every_key() {
   BoardDraft draft = three_parts();
   Handler handler = handler_of({"record", "effect", "ack"});
   handler.steps[0].key = KeyOf::delivery_tag;
-  set(draft.parts[1], "tries", std::int64_t{5});
+  set(draft.parts[1], "max_attempts", std::int64_t{5});
   set(draft.parts[2], "handler", handler);
   set(draft.parts[2], "blocks_connection", true);
   FaultDraft fault = draft_fault("fail");

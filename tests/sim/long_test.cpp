@@ -89,7 +89,7 @@ double mean_wait_of_ten_seeds(int servers, double load) {
 
 // Customers who publish to a broker in the same process, whose one consumer has that many workers.
 BoardDraft line_board(int servers, double load, std::int64_t jobs) {
-  PartDraft users = draft_part("users", "users");
+  PartDraft users = draft_part("users", "producer");
   set(users, "jobs", jobs);
   set(users, "arrivals", Arrivals{Arrivals::Shape::poisson, mean_gap(servers, load), {}});
   PartDraft payments = draft_part("payments", "payment_provider");

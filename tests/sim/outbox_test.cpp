@@ -120,7 +120,7 @@ TEST_CASE("a relay publishes again what is not confirmed, and goes on when its l
 TEST_CASE("who dies between its commit and its publish has told nobody, and the repeat is stopped") {
   const Run run = run_board(kStraight, crash("worker", R"("after": "commit")", 5));
   CHECK(run.count("lost_writes") == 1);
-  CHECK(run.count("half_done") == 1);
+  CHECK(run.count("partially_applied") == 1);
   CHECK(run.count("effects of parcel") == 9);
   const Run first =
       run_board(kStraight, R"({"board": {"worker": {"handler": ["publish", "begin", "record", "effect",

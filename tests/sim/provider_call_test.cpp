@@ -17,7 +17,8 @@ struct Counts {
 };
 
 Counts counts_of(const Run& run) {
-  return {run.count("duplicates"), run.count("half_done"), run.count("lost_writes"), run.count("applied")};
+  return {run.count("duplicates"), run.count("partially_applied"), run.count("lost_writes"),
+          run.count("applied")};
 }
 
 // Two workers with a new key for each attempt; the first dies before it acknowledges. `database`: of the

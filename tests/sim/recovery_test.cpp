@@ -73,10 +73,11 @@ constexpr const char* kWallet =
 
 TEST_CASE("the six designs of recovery give their counts") {
   check_counts(design("if-refund-of-the-winner"), "bug",
-               {{"effects of order", 1}, {"half_done", 1}, {"duplicates", 0}});
-  check_counts(design("if-refund-of-the-winner"), "fix", {{"applied", 1}, {"half_done", 0}, {"met", 1}});
+               {{"effects of order", 1}, {"partially_applied", 1}, {"duplicates", 0}});
+  check_counts(design("if-refund-of-the-winner"), "fix",
+               {{"applied", 1}, {"partially_applied", 0}, {"met", 1}});
   check_counts(design("scheduler-cancels-a-paid-order"), "bug",
-               {{"half_done", 1}, {"undone", 0}, {"deliveries", 2}});
+               {{"partially_applied", 1}, {"undone", 0}, {"deliveries", 2}});
   check_counts(design("scheduler-cancels-a-paid-order"), "fix",
                {{"applied", 1}, {"deliveries", 2}, {"met", 1}});
   check_counts(design("scheduler-recovers-a-lost-job"), "bug", {{"applied", 2}, {"lost_writes", 1}});
@@ -85,7 +86,8 @@ TEST_CASE("the six designs of recovery give their counts") {
       {{"applied", 3}, {"deliveries", 4}, {"met", 1}});
   check_counts(design("total-lost-update"), "bug", {{"balance", 81}, {"wrong_totals", 1}});
   check_counts(design("total-lost-update"), "fix", {{"balance", 62}, {"met", 1}});
-  check_counts(design("undo-after-a-timeout"), "bug", {{"applied", 1}, {"undone", 1}, {"half_done", 1}});
+  check_counts(design("undo-after-a-timeout"), "bug",
+               {{"applied", 1}, {"undone", 1}, {"partially_applied", 1}});
   check_counts(design("undo-after-a-timeout"), "fix",
                {{"applied", 2}, {"undone", 1}, {"lost_writes", 0}, {"met", 1}});
   check_counts(design("undo-runs-twice"), "bug",
@@ -103,14 +105,14 @@ TEST_CASE("a worker gives up on its last attempt or when it refuses, but not in 
   check_shop(shop(refund, R"([{"kind": "fail", "part": "worker", "step": "effect", "job": 1}])", kThreeTries),
              {{"applied", 1}, {"met", 1}});
   check_shop(shop(refund, R"([{"kind": "crash", "part": "worker", "after": "call", "job": 1}])"),
-             {{"half_done", 1}});
+             {{"partially_applied", 1}});
 }
 
 TEST_CASE("a failure inside on_giving_up ends it") {
   const std::string worker =
       R"("on_giving_up": [{"step": "effect", "name": "log"}, {"step": "call", "undoes": "charge"}])";
   check_shop(shop(worker), {{"applied", 1}, {"effects of log", 0}});
-  check_shop(shop(worker, kEffectAlwaysFails), {{"half_done", 1}});
+  check_shop(shop(worker, kEffectAlwaysFails), {{"partially_applied", 1}});
   check_shop(
       shop(worker, R"([{"kind": "fail", "part": "worker", "step": "effect", "position": 1, "job": 1}])"),
       {{"undone", 1}, {"effects of log", 1}});
@@ -161,7 +163,7 @@ TEST_CASE("a payout whose debit was declined is half done") {
       shop(
           R"("handler": ["begin", {"step": "read", "lock": true}, {"step": "effect", "if": "enough"}, "commit", "call", "ack"])",
           "[]", kWallet),
-      {{"declined", 1}, {"half_done", 1}, {"met", 0}});
+      {{"declined", 1}, {"partially_applied", 1}, {"met", 0}});
 }
 
 TEST_CASE("a job that a scan will select is pending, and scans that never help do not settle") {

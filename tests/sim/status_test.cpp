@@ -68,7 +68,7 @@ TEST_CASE("a handler whose transition has committed owes its remaining effects")
   for (const char* patch : {"{}", R"({"outcomes": null})"}) {
     const Run run = run_board(patched(split, patch));
     CHECK(run.count("lost_writes") == 1);
-    CHECK(run.count("half_done") == 1);
+    CHECK(run.count("partially_applied") == 1);
   }
 }
 
@@ -98,9 +98,9 @@ TEST_CASE("on_giving_up owes its own steps after a status that the handler write
     "payer": {"handler": ["begin", {"step": "status", "from": "new", "becomes": "done"}, {"step": "effect", "name": "goods"}, "commit", "ack"],
               "on_giving_up": [{"step": "status", "from": "new", "becomes": "done"}, {"step": "effect", "name": "apology"}]}}})");
   const std::string fails = R"({"faults": [{"kind": "fail", "part": "payer", "step": "begin", "job": 1})";
-  CHECK(run_board(gives_up, fails + "]}").count("half_done") == 0);
+  CHECK(run_board(gives_up, fails + "]}").count("partially_applied") == 0);
   CHECK(run_board(gives_up, fails + R"(, {"kind": "crash", "part": "payer", "after": "status", "job": 1}]})")
-            .count("half_done") == 1);
+            .count("partially_applied") == 1);
 }
 
 TEST_CASE("a serializable guard tests the snapshot of its transaction's first statement") {

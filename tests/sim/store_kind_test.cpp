@@ -102,7 +102,7 @@ BoardDraft draft_of(const Design& design) {
   handler.steps.insert(handler.steps.begin() + 1, lock_step);
   handler.steps.insert(handler.steps.end() - 1, HandlerStep{&kSteps[1], std::nullopt});
   BoardDraft draft;
-  draft.parts = {draft_part("users", "users"),
+  draft.parts = {draft_part("users", "producer"),
                  draft_part("broker", "broker"),
                  draft_part("worker", "worker"),
                  draft_part("db", "database"),

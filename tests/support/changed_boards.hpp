@@ -36,9 +36,11 @@ inline Settings random_limit(const Board& board, Dice& dice, std::uint64_t most_
     return {{path + "jobs", std::to_string(dice.between(1, 3) * static_cast<std::int64_t>(most_jobs) / 3)},
             {path + "arrivals", dice.one_of({"at once", "every 10 ms", "poisson 40/s"})}};
   if (part.role == Role::consumer)
-    return {{path + dice.one_of({"workers", "replicas", "prefetch", "batch"}), few}};
+    return {{path + dice.one_of({part.kind->name == "worker" ? "concurrency" : "workers", "replicas",
+                                 "prefetch", "batch"}),
+             few}};
   if (part.role == Role::broker)
-    return {{path + dice.one_of({"partitions", "message_groups", "unsettled_limit"}), few}};
+    return {{path + dice.one_of({"partitions", "message_groups", "max_in_flight"}), few}};
   return dice.one_in(2) ? Settings{{path + "rate_limit", few + "/s"}} : Settings{{path + "concurrency", few}};
 }
 

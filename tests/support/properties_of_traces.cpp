@@ -5,6 +5,7 @@
 
 #include "sim/measure_kind.hpp"
 #include "sim/parts/consumer.hpp"
+#include "sim/parts/consumer_params.hpp"
 #include "tests/support/properties.hpp"
 #include "tests/support/trace_attempts.hpp"
 #include "tests/support/trace_measures.hpp"
@@ -272,7 +273,7 @@ void reset_to_default(PartDraft& part, std::string_view name) {
 // does.
 void handle_one_after_the_other(PartDraft& part) {
   if (std::any_cast<const ConsumerParams&>(part.params).commits == Commits::lowest_open) return;
-  set(part, "workers", std::int64_t{1});
+  set(part, concurrency_key(std::any_cast<const ConsumerParams&>(part.params)), std::int64_t{1});
   set(part, "auto_ack", false);
 }
 
@@ -283,7 +284,7 @@ BoardDraft made_safe(BoardDraft draft, bool has_topics) {
     if (part.kind->role == Role::consumer && has_topics) handle_one_after_the_other(part);
     for (const char* name : {"unique_record", "record_kept_for", "on_failure", "confirms", "entities"})
       reset_to_default(part, name);
-    if (part.kind->role != Role::broker) reset_to_default(part, "outlives_crash");
+    if (part.kind->role != Role::broker) reset_to_default(part, "survives_crash");
     if (has_topics) continue;
     for (const char* name : {"auto_ack", "ack_every"}) reset_to_default(part, name);
   }

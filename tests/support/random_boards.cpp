@@ -110,10 +110,10 @@ class BoardRoller {
     PartDraft broker = draft_part(name, "broker");
     choose(broker, "redelivery", dice_.one_in(2) ? "lease" : "connection");
     if (dice_.one_in(5)) {  // a message without a limit may come back for ever
-      set(broker, "tries", std::int64_t{INT64_MAX});
+      set(broker, "max_attempts", std::int64_t{INT64_MAX});
       draft_.until = Duration{dice_.between(1'000'000, 2'000'000'000)};
     } else {
-      set(broker, "tries", dice_.between(1, 5));
+      set(broker, "max_attempts", dice_.between(1, 5));
     }
     set(broker, "dead_letter_queue", dice_.one_in(2));
     choose(broker, "requeue_to", dice_.one_in(4) ? "end" : "old_place");
@@ -189,10 +189,10 @@ class BoardRoller {
     rarely("backoff", SharedList<Duration>{dice_.one_of(times), dice_.one_of(times)});
     rarely("returns_after", dice_.one_of(times));
     rarely("pushes", true);
-    rarely("unsettled_limit", dice_.between(1, 5));
+    rarely("max_in_flight", dice_.between(1, 5));
     rarely("message_groups", dice_.between(1, 3));
     rarely("saves_acks_after", dice_.one_of(times));
-    rarely("counts_given_back", false);
+    rarely("counts_requeues", false);
     rarely("length_limit", dice_.between(1, 5));
     rarely("time_to_live", dice_.one_of(times));
     rarely("returns_at_disconnect", true);
@@ -238,7 +238,7 @@ class BoardRoller {
   }
 
   void add_users(const std::string& name, const std::string& broker) {
-    PartDraft users = draft_part(name, "users");
+    PartDraft users = draft_part(name, "producer");
     const std::int64_t jobs = dice_.between(1, 10);
     const Arrivals arrivals = some_arrivals(dice_, jobs);
     jobs_ += jobs;
@@ -257,19 +257,19 @@ class BoardRoller {
     const bool is_worker = may_have_workers_ && dice_.one_in(2);
     PartDraft consumer = draft_part(name, is_worker ? "worker" : "payment_provider");
     if (is_worker && dice_.one_in(4)) set(consumer, "replicas", dice_.between(1, 3));
-    set(consumer, "workers", dice_.between(1, 4));
+    set(consumer, is_worker ? "concurrency" : "workers", dice_.between(1, 4));
     std::int64_t prefetch = INT64_MAX;
     const bool has_prefetch = dice_.one_in(2);
     if (has_prefetch) prefetch = dice_.one_in(4) ? INT64_MAX : dice_.between(1, 6);
     const std::int64_t batch = dice_.one_in(5) ? dice_.between(2, 5) : 1;
     if (has_prefetch) set(consumer, "prefetch", std::max(prefetch, batch));
     set(consumer, "batch", batch);
-    set(consumer, "lists_failures", dice_.one_in(2));
+    set(consumer, "partial_batch_response", dice_.one_in(2));
     set(consumer, "handling_time", some_delay());
     fill_store(consumer);
     choose(consumer, "on_connection_loss", dice_.one_in(2) ? "stop" : "finish");
     set(consumer, "reconnect_round_trips", dice_.between(0, 6));
-    constexpr std::string_view kOnFailure[] = {"requeue", "requeue", "refuse", "ack", "leave", "crash"};
+    constexpr std::string_view kOnFailure[] = {"requeue", "requeue", "reject", "ack", "leave", "crash"};
     choose(consumer, "on_failure", dice_.one_of(kOnFailure));
     constexpr Duration kPauses[] = {0ms, 1ms, 20ms, 2s};
     set(consumer, "requeue_after", dice_.one_of(kPauses));
@@ -343,7 +343,7 @@ class BoardRoller {
   // Over which that ever crosses.
   std::vector<std::string> links_with(std::string_view what) {
     const bool publishing = what == "publish" || what == "confirm";
-    const bool asking = what == "request" || what == "answer";
+    const bool asking = what == "request" || what == "response";
     std::vector<std::string> links;
     for (const LinkDraft& link : draft_.links) {
       const Role from = part(link.from).kind->role;
@@ -355,7 +355,7 @@ class BoardRoller {
 
   std::string_view some_crossing() {
     constexpr std::string_view kWhats[] = {"publish",        "confirm", "delivery",
-                                           "acknowledgment", "request", "answer"};
+                                           "acknowledgment", "request", "response"};
     for (;;) {
       const std::string_view what = dice_.one_of(kWhats);
       if (!links_with(what).empty()) return what;

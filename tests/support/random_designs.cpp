@@ -182,7 +182,7 @@ class DesignRoller {
     if (part(name).kind->name != "worker") return;
     sometimes(8, [&] { choose(part(name), "product", "aws-lambda"); });
     change(3, "timeout", time());
-    sometimes(3, [&] { choose(part(name), "outlives_crash", "nothing"); });
+    sometimes(3, [&] { choose(part(name), "survives_crash", "nothing"); });
   }
 
   HandlerStep step_with_options(std::string_view kind) {
@@ -214,7 +214,7 @@ class DesignRoller {
     set(part("bank"), "notifies", std::string_view("hooks"));
     draft_.parts.push_back(draft_part("hooks", "broker"));
     PartDraft endpoint = draft_part("endpoint", "worker");
-    set(endpoint, "workers", dice_.between(1, 3));
+    set(endpoint, "concurrency", dice_.between(1, 3));
     set(endpoint, "handling_time", fixed_delay(time()));
     set(endpoint, "handler", random_handler(dice_, false));
     draft_.parts.push_back(std::move(endpoint));

@@ -190,8 +190,8 @@ void sum_up_jobs(const Board& board, const TraceStory& story, Ending ending, Tra
   }
   all["applied"] = applied;
   all["lost_writes"] = lost;
-  all["half_done"] = half;
-  all["told_wrong"] = told_wrong;
+  all["partially_applied"] = half;
+  all["false_failures"] = told_wrong;
   all["jobs_charged_twice"] = charges_anybody(board) ? std::optional(twice) : std::nullopt;
   all["error_rate"] = told_failed * 1'000'000'000 / static_cast<std::int64_t>(story.jobs.size());
   all["completion_time"] = amount(completed);
@@ -320,7 +320,8 @@ bool is_hidden(const MeasureKind& measure, const Board& board, Ending ending) {
            (!board.faults.empty() &&
             std::any_of(board.parts.begin(), board.parts.end(), charges_after_claim));
   }
-  constexpr std::string_view kHidden[] = {"lost_writes", "half_done", "completion_time", "drain_time"};
+  constexpr std::string_view kHidden[] = {"lost_writes", "partially_applied", "completion_time",
+                                          "drain_time"};
   if (std::find(std::begin(kHidden), std::end(kHidden), measure.name) == std::end(kHidden)) return false;
   const bool asks = std::any_of(board.links.begin(), board.links.end(),
                                 [](const Link& link) { return link.talk == Talk::asking; });

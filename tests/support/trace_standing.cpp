@@ -56,7 +56,7 @@ TraceMeasures standing_measures(std::span<const Entry> trace, const Board& board
       {"duplicates", duplicates}, {"applied", applied}, {"undone", undone}, {"declined", declined}};
   if (board.has_minimum) all["below_minimum"] = std::ssize(below);
   if (tally.ending != Ending::drained || !tally.drained_at || tally.deliveries_running > 0) return all;
-  all["half_done"] = half_done;
+  all["partially_applied"] = half_done;
   if (board.judges_outcomes) all["wrong_outcomes"] = wrong_ends;
   if (board.total_rows > 0) all["wrong_totals"] = std::ssize(wrong);
   return all;

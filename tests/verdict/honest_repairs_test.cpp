@@ -58,8 +58,9 @@ constexpr const char* kRetryDelay = R"({"board": {"worker": {"requeue_after": "3
 
 TEST_CASE("fix rejects a change that keeps the search from a compensation or a scan") {
   for (const char* attempts : {"20480", "unlimited"})
-    CHECK(rejection_of(design("fix-allows-20480-attempts", kRetryDelay), "queue", {"tries", attempts}) ==
-          "no run reaches the compensation of \"worker\" any more");
+    CHECK(
+        rejection_of(design("fix-allows-20480-attempts", kRetryDelay), "queue", {"max_attempts", attempts}) ==
+        "no run reaches the compensation of \"worker\" any more");
   const std::string scanned = design("fix-moves-the-bug-past-until");
   for (const std::uint32_t faults : {0U, 1U})
     CHECK(rejection_of(scanned, "cron", {"older_than", "2 h"}, faults) ==

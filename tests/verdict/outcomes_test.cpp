@@ -92,7 +92,7 @@ TEST_CASE("each accepted job must end with exactly the listed effects of one out
                                  {"wrong_outcomes", 1},
                                  {"dead_lettered", 1},
                                  {"lost_writes", 0},
-                                 {"half_done", 0},
+                                 {"partially_applied", 0},
                                  {"met", 0}});
   check_run(design("outcomes", R"({"outcomes": {"late": ["cancelled", "charge", "order"]}})"),
             {{"late", 1}, {"wrong_outcomes", 0}, {"met", 1}});
@@ -120,7 +120,7 @@ TEST_CASE("a dead-lettered job is judged, and an empty list allows one without e
 TEST_CASE("a cancelled order may keep its row once an outcome says so", "[outcomes][slow]") {
   check_says({"run", "-"}, design("cancelled-order-keeps-its-row"), 1, R"(under "outcomes")");
   check_run(design("cancelled-order-keeps-its-row", kKeepsItsRow),
-            {{"cancelled", 1}, {"undone", 1}, {"half_done", 0}, {"lost_writes", 0}, {"met", 1}});
+            {{"cancelled", 1}, {"undone", 1}, {"partially_applied", 0}, {"lost_writes", 0}, {"met", 1}});
 }
 
 TEST_CASE("outcomes hide neither a duplicate nor the loss of an effect that they do not list", "[outcomes]") {
@@ -137,7 +137,7 @@ TEST_CASE("an outcome that is a part of another hides no lost write", "[outcomes
       "outcomes": {"sold": ["order", "charge"], "declined": ["order"]}, "board": {"worker": {"on_giving_up": null,
       "handler": [{"step": "effect", "name": "order", "does": "set"}, "ack", {"step": "call", "to": "bank", "key": "business_id"}]}},
       "faults": [{"kind": "crash", "part": "worker", "before": "call", "job": 1}]})");
-  check_run(early_ack, {{"declined", 1}, {"lost_writes of charge", 1}, {"half_done", 0}, {"met", 0}});
+  check_run(early_ack, {{"declined", 1}, {"lost_writes of charge", 1}, {"partially_applied", 0}, {"met", 0}});
   check_search(without_uncalled_parts(
                    patched(early_ack, R"({"goals": {"lost_writes": null}, "outcomes": {"nothing": []}})")),
                0, "whether `charge` is missing");
@@ -217,7 +217,7 @@ TEST_CASE("malformed outcomes are errors with their place", "[outcomes]") {
 
 TEST_CASE("a scheduled handler that has committed an effect owes its other unconditional ones",
           "[outcomes]") {
-  const Counts lost{{"lost_writes of charge", 1}, {"half_done", 1}, {"applied", 0}, {"met", 0}};
+  const Counts lost{{"lost_writes of charge", 1}, {"partially_applied", 1}, {"applied", 0}, {"met", 0}};
   check_run(design("cron-work-is-never-lost"), lost);
   check_run(biller(kAckThenBilled + R"({"step": "call", "if": "billed"})"), lost);
   check_run(biller(kAckThenBilled + R"({"step": "call", "if": "due"})"), lost);

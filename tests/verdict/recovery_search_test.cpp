@@ -65,11 +65,11 @@ constexpr const char* kOverlappingSweeper =
 }  // namespace
 
 TEST_CASE("the search makes the faulty undo, scan or read of each design run") {
-  check_found(design("if-refund-of-the-winner"), "half_done", What::undone);
-  check_found(design("scheduler-cancels-a-paid-order"), "half_done", What::selected);
+  check_found(design("if-refund-of-the-winner"), "partially_applied", What::undone);
+  check_found(design("scheduler-cancels-a-paid-order"), "partially_applied", What::selected);
   check_found(design("scheduler-recovers-a-lost-job"), "lost_writes", What::failed);
   check_found(design("total-lost-update"), "wrong_totals", What::update_lost);
-  check_found(design("undo-after-a-timeout"), "half_done", What::undone);
+  check_found(design("undo-after-a-timeout"), "partially_applied", What::undone);
   check_found(design("undo-runs-twice", R"({"goals": {"duplicates of charge": "none"}})"),
               "duplicates of charge", What::undone_again);
 }
@@ -123,7 +123,7 @@ TEST_CASE("neither a large nor a small opening hides a wallet's bug") {
 }
 
 TEST_CASE("a recovery also meets client retries, other jobs and its own replicas", "[large]") {
-  check_found(design("retry-after-a-refund"), "half_done", What::undone, "", 2);
+  check_found(design("retry-after-a-refund"), "partially_applied", What::undone, "", 2);
   check_found(design("lost-update-behind-a-minimum"), "wrong_totals", What::update_lost, "");
   check_found(design("two-reconcilers-refund"), "duplicates", What::undone_again, "");
   check_found(design("undo-loses-an-update"), "wrong_totals", What::update_lost, "");

@@ -224,8 +224,8 @@ Json worker_with(const Design& design) {
 
 Json plain_scenario(const Design& design, const TrialAnswer& answer) {
   const std::string protocol(answer.source->board_protocol), source(answer.source->board_part);
-  Json board = {{"shop", {{"kind", "users"}, {"jobs", 10}, {"arrivals", "every 1 s"}}},
-                {source, {{"kind", "broker"}, {"tries", 20}}},
+  Json board = {{"shop", {{"kind", "producer"}, {"jobs", 10}, {"arrivals", "every 1 s"}}},
+                {source, {{"kind", "broker"}, {"max_attempts", 20}}},
                 {kWorker, worker_with(design)}};
   Json links = {{{"from", "shop"}, {"to", source}, {"protocol", protocol}},
                 {{"from", source}, {"to", kWorker}, {"protocol", protocol}}};

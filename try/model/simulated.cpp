@@ -110,7 +110,7 @@ class FaultWriter {
                            {"request", "any"},
                            {"nth", on.asked}}});
     }
-    const std::string what = is_before ? "request" : "answer";
+    const std::string what = is_before ? "request" : "response";
     if (fault.action == FaultAction::cut) {
       Json lost = cut(on.link, what, moment.job);
       lost.update({{"request", "any"}, {"nth", on.asked}});
@@ -165,9 +165,9 @@ Json with_traffic(const Json& scenario, const std::string& worker, std::uint32_t
   const bool is_at_once = plain["board"].contains(worker) && plain["board"][worker].value("auto_ack", false);
   const std::string arrivals = is_at_once ? std::string(kAtOnce) : "every " + in_seconds(kSecondsBetweenJobs);
   for (auto& [name, part] : plain["board"].items()) {
-    if (part.value("kind", "") == "users") part.update({{"jobs", jobs}, {"arrivals", arrivals}});
+    if (part.value("kind", "") == "producer") part.update({{"jobs", jobs}, {"arrivals", arrivals}});
     // A guest is given a job again only when it is back, so it does not use up tries meanwhile.
-    if (part.value("kind", "") == "broker") part["tries"] = "unlimited";
+    if (part.value("kind", "") == "broker") part["max_attempts"] = "unlimited";
   }
   return plain;
 }

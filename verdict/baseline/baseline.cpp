@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include "io/json/stored_values.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
@@ -186,7 +187,7 @@ class Comparing {
 
   void add_missed(const Json& old, const Subject& variant, Check& check) {
     const MeasureKind& measure = *check.measure;
-    const Json* before = find_by(member_of(old, "goals"), "measure", measure.name);
+    const Json* before = find_by(member_of(old, "goals"), "measure", report_name(measure));
     const std::vector<GoalResult>& goals = variant.goals;
     const GoalResult& result = *std::find_if(
         goals.begin(), goals.end(), [&](const GoalResult& each) { return each.goal.measure == &measure; });
@@ -212,7 +213,7 @@ class Comparing {
   void add_moved(const Json& old, Subject& variant) {
     const Json old_measures = old.value("measures", Json::object());
     for (const MeasureResult& result : variant.run->report.measures) {
-      const std::string name(result.measure->name);
+      const std::string name = report_name(*result.measure);
       const Json now = amount_json(result.measure->unit, result.value);
       if (!old_measures.contains(name) || old_measures[name].value("value", Json()) == now) continue;
       const std::string change =

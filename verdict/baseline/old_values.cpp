@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "io/json/stored_values.hpp"
+#include "io/text/older_names.hpp"
 #include "io/values/goal_text.hpp"
 #include "verdict/run/run_words.hpp"
 
@@ -17,9 +18,9 @@ const GoalResult* result_on(const Subject& variant, const MeasureKind& measure) 
 
 // With several seeds, a goal has the worst value, and the measure that of the first seed.
 void add_value_of_run(const Json& before, const MeasureKind& measure, Subject& variant) {
-  const Json* const goal = find_by(member_of(before, "goals"), "measure", measure.name);
+  const Json* const goal = find_by(member_of(before, "goals"), "measure", report_name(measure));
   const Json& stored =
-      goal != nullptr ? *goal : member_of(member_of(before, "measures"), std::string(measure.name).c_str());
+      goal != nullptr ? *goal : member_of(member_of(before, "measures"), report_name(measure).c_str());
   if (!stored.is_object()) return;
   const std::optional<std::int64_t> old = amount_of_json(measure.unit, member_of(stored, "value"));
   const GoalResult* const result = result_on(variant, measure);
@@ -35,7 +36,7 @@ void add_value_of_search(const Json& before, const MeasureKind& measure, Subject
       variant.old_values.push_back({&measure, measure_text(measure, cost)});
     return;
   }
-  const Json* const goal = find_by(member_of(before, "goals"), "measure", measure.name);
+  const Json* const goal = find_by(member_of(before, "goals"), "measure", report_name(measure));
   const GoalResult* const result = result_on(variant, measure);
   if (goal == nullptr || result == nullptr || member_of(*goal, "met").is_null()) return;
   if (member_of(*goal, "met") == true && result->met) return;
@@ -52,7 +53,7 @@ void mark_gone_failures(const Json& before, Subject& variant) {
   if (member_of(before, "verdict") != name_of(Verdict::misses) || !variant.is_decided()) return;
   for (const GoalResult& result : variant.goals) {
     const MeasureKind& measure = *result.goal.measure;
-    const Json* const old = find_by(member_of(before, "goals"), "measure", measure.name);
+    const Json* const old = find_by(member_of(before, "goals"), "measure", report_name(measure));
     if (!result.met || old == nullptr || member_of(*old, "met") != false ||
         member_of(*old, "goal") != result.goal.text)
       continue;

@@ -8,6 +8,7 @@
 #include "io/document/patch.hpp"
 #include "io/json/stored_values.hpp"
 #include "io/scenario/search_settings.hpp"
+#include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
@@ -52,7 +53,8 @@ std::string stated_goal_words(const std::string& text) {
 }
 
 void compare_goal(const Json& before, const Subject& variant, Differences& differences) {
-  const std::string name = before.value("measure", ""), text = before.value("goal", "");
+  const std::string name = current_name(before.value("measure", ""), NameScope::measure);
+  const std::string text = before.value("goal", "");
   const Goal* now = nullptr;
   AcceptedValues accepted;
   for (const GoalResult& result : variant.goals) {
@@ -77,6 +79,20 @@ void compare_goal(const Json& before, const Subject& variant, Differences& diffe
                                     stated_goal_words(text) + " to " + stated_goal_words(now->text));
 }
 
+// A baseline can have the older name of a choice, as in "lose: what answer, job 4".
+std::string with_current_choices(std::string fault) {
+  fault += ',';
+  for (const OlderName& row : older_names()) {
+    if (row.scope != NameScope::word) continue;
+    for (const std::string key : {" what ", " with ", " after "}) {
+      const std::size_t at = fault.find(key + std::string(row.older) + ',');
+      if (at != std::string::npos) fault.replace(at + key.size(), row.older.size(), row.name);
+    }
+  }
+  fault.pop_back();
+  return fault;
+}
+
 // A changed fault counts as removed, because nothing says which of two faults is harder to survive.
 void compare_faults(const Json& before, const Board& board, Differences& differences) {
   std::vector<std::string> now;
@@ -91,7 +107,7 @@ void compare_faults(const Json& before, const Board& board, Differences& differe
       return differences.regressions.push_back(counted(removed, "fault") + (removed == 1 ? " was" : " were") +
                                                " removed");
     }
-    const auto text = fault["fault"].get<std::string>();
+    const std::string text = with_current_choices(fault["fault"].get<std::string>());
     if (const auto kept = std::find(now.begin(), now.end(), text); kept != now.end()) {
       now.erase(kept);
     } else {

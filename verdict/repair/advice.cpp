@@ -7,7 +7,6 @@
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/search/run_judge.hpp"
 #include "verdict/repair/brief_repair.hpp"
@@ -118,7 +117,7 @@ std::string fix_command_sentence(const VariantHead& variant, bool has_advice) {
 std::vector<std::string> fix_sentences(const FixAdvice& fix) {
   std::vector<std::string> sentences = fix.advice;
   for (const FixSetting& setting : fix.settings)
-    sentences.push_back("Set " + usual_key(setting.path, KeyScope::part) + " to " + setting.value + ".");
+    sentences.push_back("Set " + setting.path + " to " + setting.value + ".");
   sentences.push_back(fix.evidence);
   sentences.insert(sentences.end(), fix.guards.begin(), fix.guards.end());
   return sentences;

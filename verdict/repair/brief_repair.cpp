@@ -18,7 +18,9 @@ std::vector<std::vector<Remedy>> more_threads_for_all(const Board& board) {
   std::vector<std::vector<Remedy>> lists;
   std::map<std::string, std::size_t> counts;
   for (Remedy& each : candidate_changes(board)) {
-    if (each.topic != "workers" || (each.helps & kTooSlow) == 0) continue;
+    const bool is_consumer = board.parts[index(*board.find_part(each.part))].role == Role::consumer;
+    const bool adds_threads = is_consumer && (each.topic == "concurrency" || each.topic == "workers");
+    if (!adds_threads || (each.helps & kTooSlow) == 0) continue;
     const std::size_t step = counts[each.part]++;
     lists.resize(std::max(lists.size(), step + 1));
     lists[step].push_back(std::move(each));

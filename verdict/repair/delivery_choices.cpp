@@ -52,7 +52,7 @@ void relax_goals(Node& goals, bool is_complete, const Board& board, const std::v
       set_member(goals, name, stated.value_or(string_node("none")));
     }
   }
-  if (allows_missing) relaxed.insert(relaxed.end(), {"applied", "half_done", "completion_time"});
+  if (allows_missing) relaxed.insert(relaxed.end(), {"applied", "partially_applied", "completion_time"});
   for (const std::string& name : relaxed) {
     if (goals.find(name) != nullptr) set_member(goals, name, any);
   }

@@ -51,14 +51,16 @@ std::optional<Assumptions> outlasting_assumptions(const Board& before, const Boa
         timer = std::max(
             timer, raised * (name == "requeue_after" ? repeats_of_delay(after, change.part, raised) : 1));
       }
-      if (name == "tries" && is_raised<std::int64_t>(old, now) && option_number(now) <= kLargestFactor) {
+      if (name == "max_attempts" && is_raised<std::int64_t>(old, now) &&
+          option_number(now) <= kLargestFactor) {
         const Part& broker = after.parts[index(after.find_part(change.part).value_or(PartId{}))];
         if (broker.queue_kind->is_timed())
           timer = std::max(timer,
                            std::min<Duration>(std::any_cast<const BrokerParams&>(broker.params).lease, 24h) *
                                option_number(now) / 4);
       }
-      if ((name == "tries" || name == "gives_up_after" || name == "publishes" || name == "length_limit") &&
+      if ((name == "max_attempts" || name == "gives_up_after" || name == "publishes" ||
+           name == "length_limit") &&
           is_raised<std::int64_t>(old, now))
         factor = std::clamp(option_number(now) / std::max<std::int64_t>(option_number(old), 1) + 1, factor,
                             kLargestFactor);

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "io/json/stored_values.hpp"
+#include "io/text/older_names.hpp"
 #include "io/values/goal_text.hpp"
 
 namespace ackboard {
@@ -73,7 +74,7 @@ Json sweep_measure_json(const SweepMeasure& each) {
 }
 
 SweepMeasure measure_of_json(const std::string& name, const Json& json) {
-  SweepMeasure each{find_measure_kind(name)};
+  SweepMeasure each{measure_named(name)};
   if (each.measure == nullptr) throw std::logic_error("a shard has the unknown measure " + name);
   if (json.at("goal").is_string()) json.at("goal").get_to(each.goal);
   json.at("met").get_to(each.is_met);
@@ -108,7 +109,7 @@ SweepRow row_of_json(const Json& json) {
 Json sweep_row_json(const SweepRow& row) {
   Json measures = Json::object();
   for (const SweepMeasure& each : row.measures)
-    measures[std::string(each.measure->name)] = sweep_measure_json(each);
+    measures[report_name(*each.measure)] = sweep_measure_json(each);
   return {{"variant", row.variant},
           {"values", row.values},
           {"seed", row.seed},

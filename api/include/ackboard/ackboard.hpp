@@ -22,7 +22,7 @@ struct VariantResult {
   std::string name;  // "default" in a scenario without variants
   std::string label;
   Verdict verdict = Verdict::inconclusive;
-  bool expected_to_fail = false;     // the scenario says "expect": "miss"; this does not change the verdict
+  bool expected_to_fail = false;     // the scenario says "expect": "fail"; this does not change the verdict
   std::vector<std::string> reasons;  // the violated goals, or why the run is inconclusive
   // By the names in docs/reference.md. Times are nanoseconds, money is millionths of a USD, ratios are
   // billionths and rates are millionths per second. A measure that has no value in this run is absent.

@@ -70,7 +70,7 @@ TEST_CASE("each reported design has its counts, and a search finds its bug", "[s
       {"sender-never-retries", "asked-again", {{"lost_writes", 0}, {"deliveries", 13}}, "pass"},
       {"webhook-before-the-order",
        "answers-200",
-       {{"lost_writes of paid", 1}, {"half_done", 1}},
+       {{"lost_writes of paid", 1}, {"partially_applied", 1}},
        "lost_writes"},
       {"webhook-before-the-order", "answers-500", {{"lost_writes", 0}, {"deliveries", 3}}, nullptr},
   };

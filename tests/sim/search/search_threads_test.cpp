@@ -19,7 +19,7 @@ namespace {
 // Three payments, handled twice if an acknowledgment is lost.
 Board small_board() {
   BoardDraft draft;
-  draft.parts = {draft_part("users", "users"), draft_part("broker", "broker"),
+  draft.parts = {draft_part("users", "producer"), draft_part("broker", "broker"),
                  draft_part("payments", "payment_provider")};
   set(draft.parts[0], "jobs", std::int64_t{3});
   set(draft.parts[2], "prefetch", std::int64_t{3});
@@ -42,7 +42,7 @@ std::string text_of(const SearchResult& result) { return text_of_search(result) 
 Board board_with_tries(std::int64_t tries) {
   BoardDraft draft = three_parts();
   set(draft.parts[0], "jobs", std::int64_t{1});
-  set(draft.parts[1], "tries", tries);
+  set(draft.parts[1], "max_attempts", tries);
   set(draft.parts[2], "workers", std::int64_t{2});
   set(draft.parts[2], "record_kept_for", Duration{2h});
   set(draft.parts[2], "handler", handler_of({"begin", "record", "effect", "commit", "ack"}));

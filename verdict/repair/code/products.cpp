@@ -20,7 +20,7 @@ struct ProductSpelling {
 constexpr ProductSpelling kProductSpellings[] = {
     {"aws-lambda", "ack", "return without an error; Lambda deletes the message"},
     {"aws-lambda", "batch", "event source mapping: BatchSize={1}"},
-    {"aws-lambda", "lists_failures",
+    {"aws-lambda", "partial_batch_response",
      "event source mapping: FunctionResponseTypes=[ReportBatchItemFailures]\nreturn {\"batchItemFailures\": "
      "[{\"itemIdentifier\": messageId}]}"},
     {"aws-lambda", "on_failure", "on failure: raise the error, or list the message in batchItemFailures"},
@@ -36,18 +36,18 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"rabbitmq", "length_limit", "queue argument: x-max-length = {1}"},
     {"rabbitmq", "mandatory", "basic.publish(mandatory=true), and handle basic.return"},
     {"rabbitmq", "on_failure", "on failure: basic.nack(requeue=true)"},
-    {"rabbitmq", "outlives_crash", "queue argument: x-queue-type = quorum"},
+    {"rabbitmq", "survives_crash", "queue argument: x-queue-type = quorum"},
     {"rabbitmq", "overflow", "queue argument: x-overflow = reject-publish"},
     {"rabbitmq", "persistent", "message property: delivery_mode = 2"},
     {"rabbitmq", "prefetch", "basic.qos(prefetch-count={1})"},
     {"rabbitmq", "resubscribes", "on basic.cancel: basic.consume"},
     {"rabbitmq", "time_to_live", "queue argument: x-message-ttl = {3}"},
-    {"rabbitmq", "tries", "quorum queue argument: x-delivery-limit = {4}"},
+    {"rabbitmq", "max_attempts", "quorum queue argument: x-delivery-limit = {4}"},
 
     {"sqs", "ack", "DeleteMessage"},
     {"sqs", "batch", "ReceiveMessage(MaxNumberOfMessages={1})"},
     {"sqs", "dead_letter_queue", "RedrivePolicy: deadLetterTargetArn=<queue ARN>"},
-    {"sqs", "known_by", "SendMessage(MessageDeduplicationId=<business_id>)"},
+    {"sqs", "deduplicate_by", "SendMessage(MessageDeduplicationId=<business_id>)"},
     {"sqs", "lease", "queue attribute: VisibilityTimeout={2}"},
     {"sqs", "message_groups", "SendMessage(MessageGroupId=<one constant>)"},
     {"sqs", "on_failure", "on failure: ChangeMessageVisibility(VisibilityTimeout=0)"},
@@ -57,7 +57,7 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"sqs", "renew_every", "every {1}: ChangeMessageVisibility"},
     {"sqs", "dead_letter_retention", "dead-letter queue attribute: MessageRetentionPeriod={2}"},
     {"sqs", "time_to_live", "queue attribute: MessageRetentionPeriod={2}"},
-    {"sqs", "tries", "RedrivePolicy: maxReceiveCount={1}"},
+    {"sqs", "max_attempts", "RedrivePolicy: maxReceiveCount={1}"},
 
     {"kafka-librdkafka", "ack", "commit(message)"},
     {"kafka-librdkafka", "auto_ack",
@@ -71,7 +71,7 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"kafka", "commits", "commit the lowest offset of the partition that is still in progress"},
     {"kafka", "confirms", "acks=all, and wait for the result of each send"},
     {"kafka", "dead_letter_queue", "consumer: send a record to a dead-letter topic before skipping it"},
-    {"kafka", "drops_retries", "producer: enable.idempotence=true"},
+    {"kafka", "idempotent_producer", "producer: enable.idempotence=true"},
     {"kafka", "gives_up_after", "after {1} failed attempts: commit(offset + 1)"},
     {"kafka", "on_failure", "on failure: seek(partition, offset)"},
     {"kafka", "partition_by", "producer: record key = <entity or business ID>"},
@@ -85,15 +85,16 @@ constexpr ProductSpelling kProductSpellings[] = {
 
     {"service-bus", "ack", "CompleteMessageAsync"},
     {"service-bus", "auto_ack", "ReceiveMode = PeekLock"},
-    {"service-bus", "drops_repeats_for", "duplicateDetectionHistoryTimeWindow: PT{2}S"},
-    {"service-bus", "known_by", "MessageId = <business_id>"},
+    {"service-bus", "deduplication_window", "duplicateDetectionHistoryTimeWindow: PT{2}S"},
+    {"service-bus", "deduplicate_by", "MessageId = <business_id>"},
     {"service-bus", "lease", "lockDuration: PT{2}S"},
     {"service-bus", "max_renewal", "MaxAutoLockRenewalDuration = Timeout.InfiniteTimeSpan"},
     {"service-bus", "message_groups", "requiresSession: true, and SessionId = <one constant>"},
     {"service-bus", "on_failure", "on failure: AbandonMessageAsync"},
     {"service-bus", "renew_every", "every {1}: RenewMessageLockAsync"},
     {"service-bus", "time_to_live", "defaultMessageTimeToLive: PT{2}S"},
-    {"service-bus", "tries", "maxDeliveryCount: {1}"},
+    {"service-bus", "max_attempts", "maxDeliveryCount: {1}"},
+    {"service-bus", "concurrency", "MaxConcurrentCalls = {1}"},
     {"service-bus", "workers", "MaxConcurrentCalls = {1}"},
 
     {"pubsub", "ack", "message.ack()"},
@@ -104,29 +105,29 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"pubsub", "on_failure", "on failure: message.nack()"},
     {"pubsub", "renew_every", "every {1}: modifyAckDeadline"},
     {"pubsub", "time_to_live", "subscription: --message-retention-duration={2}s"},
-    {"pubsub", "tries", "subscription: --max-delivery-attempts={1}"},
+    {"pubsub", "max_attempts", "subscription: --max-delivery-attempts={1}"},
 
     {"jetstream", "ack", "msg.Ack()"},
     {"jetstream", "ack_covers_earlier", "consumer: AckPolicy = AckExplicitPolicy"},
     {"jetstream", "auto_ack", "consumer: AckPolicy = AckExplicitPolicy"},
     {"jetstream", "dead_letter_queue",
      "store $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.<stream>.<consumer> in a stream"},
-    {"jetstream", "drops_repeats_for", "stream: Duplicates = {2}s"},
-    {"jetstream", "known_by", "Nats-Msg-Id: <business_id>"},
+    {"jetstream", "deduplication_window", "stream: Duplicates = {2}s"},
+    {"jetstream", "deduplicate_by", "Nats-Msg-Id: <business_id>"},
     {"jetstream", "lease", "consumer: AckWait = {3}ms"},
     {"jetstream", "length_limit", "stream: MaxMsgs = {1}"},
     {"jetstream", "on_failure", "on failure: msg.Nak()"},
-    {"jetstream", "outlives_crash", "stream: Storage = FileStorage"},
+    {"jetstream", "survives_crash", "stream: Storage = FileStorage"},
     {"jetstream", "overflow", "stream: Discard = DiscardNew"},
     {"jetstream", "renew_every", "every {1}: msg.InProgress()"},
     {"jetstream", "time_to_live", "stream: MaxAge = {2}s"},
-    {"jetstream", "tries", "consumer: MaxDeliver = {1}"},
-    {"jetstream", "unsettled_limit", "consumer: MaxAckPending = {1}"},
+    {"jetstream", "max_attempts", "consumer: MaxDeliver = {1}"},
+    {"jetstream", "max_in_flight", "consumer: MaxAckPending = {1}"},
 
     {"beanstalkd", "ack", "delete <id>"},
     {"beanstalkd", "lease", "put <priority> <delay> {2} <bytes>"},
     {"beanstalkd", "on_failure", "on failure: release <id> <priority> 0"},
-    {"beanstalkd", "outlives_crash", "beanstalkd -b <directory>"},
+    {"beanstalkd", "survives_crash", "beanstalkd -b <directory>"},
     {"beanstalkd", "renew_every", "every {1}: touch <id>"},
 
     {"celery", "ack", "return from the task, with acks_late=True and task_reject_on_worker_lost=True"},
@@ -134,23 +135,23 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"celery", "auto_ack", "acks_late=True and task_reject_on_worker_lost=True"},
     {"celery", "lease", "broker_transport_options[\"visibility_timeout\"] = {2}"},
     {"celery", "on_failure", "on failure: raise Reject(requeue=True)"},
-    {"celery", "outlives_crash", "redis.conf: appendonly yes"},
+    {"celery", "survives_crash", "redis.conf: appendonly yes"},
 
     {"bullmq", "ack", "return from the processor"},
     {"bullmq", "lease", "worker option: lockDuration: {3}"},
     {"bullmq", "on_failure", "job option: attempts: <more than 1>"},
-    {"bullmq", "outlives_crash", "redis.conf: appendonly yes"},
-    {"bullmq", "tries", "job option: attempts: {1}\nworker option: maxStalledCount: {4}"},
+    {"bullmq", "survives_crash", "redis.conf: appendonly yes"},
+    {"bullmq", "max_attempts", "job option: attempts: {1}\nworker option: maxStalledCount: {4}"},
 
     {"sidekiq", "ack", "return from perform"},
-    {"sidekiq", "outlives_crash", "redis.conf: appendonly yes"},
-    {"sidekiq", "tries", "sidekiq_options retry: {4}"},
+    {"sidekiq", "survives_crash", "redis.conf: appendonly yes"},
+    {"sidekiq", "max_attempts", "sidekiq_options retry: {4}"},
 
     {"redis-streams", "ack", "XACK <stream> <group> <id>"},
     {"redis-streams", "auto_ack", "XREADGROUP without NOACK"},
     {"redis-streams", "lease", "XAUTOCLAIM <stream> <group> <consumer> {3} 0"},
     {"redis-streams", "renew_every", "every {1}: XCLAIM <stream> <group> <consumer> 0 <id> JUSTID"},
-    {"redis", "outlives_crash", "redis.conf: appendonly yes"},
+    {"redis", "survives_crash", "redis.conf: appendonly yes"},
 
     {"github", "redrive_every",
      "every {1}: POST /repos/<owner>/<repo>/hooks/<hook>/deliveries/<failed delivery>/attempts"},
@@ -186,9 +187,9 @@ std::string with_value_of(const Part& part, const ProductSpelling& row) {
 }  // namespace
 
 std::string product_code(const Board& board, const Part& part, std::string_view name) {
-  // A worker's "outlives_crash" is about its own memory, and not about its broker's.
+  // A worker's "survives_crash" is about its own memory, and not about its broker's.
   const bool is_client =
-      (part.role == Role::consumer || part.role == Role::publisher) && name != "outlives_crash";
+      (part.role == Role::consumer || part.role == Role::publisher) && name != "survives_crash";
   const Part& server = is_client ? board.parts[index(board.links[index(part.links.front())].server)] : part;
   const std::string redelivery = param_text(server, "redelivery");
   const std::string products[] = {param_text(part, "product"), param_text(server, "product"),

@@ -10,25 +10,25 @@ namespace {
 constexpr const char* kKeepMessages = later("write messages to disk, so that a crash does not erase them.");
 
 constexpr Tuning kOfEveryBroker[] = {
-    {"outlives_crash", "confirmed", kUnapplied, kKeepMessages, "nothing"},
+    {"survives_crash", "confirmed", kUnapplied, kKeepMessages, "nothing"},
     {"overflow", "refuses", kUnapplied,
      later("reject a publish when the queue is full, so that the producer retries and nothing is dropped.")},
     {"length_limit", kHigher, kUnapplied, later("raise the length limit to {1}, so that a backlog fits.")},
     {"time_to_live", kHigher, kUnapplied,
      later("keep messages for {1}, so that none expires while it waits.")},
     {"dead_letter_retention", kHigher, kUnapplied, later("keep dead letters for {1}, until the redrive.")},
-    {"known_by", "business_id", kDuplicated | kUnapplied,
+    {"deduplicate_by", "business_id", kDuplicated | kUnapplied,
      later("deduplicate publishes by the business ID, so that two jobs with the same body both count.")},
-    {"drops_repeats_for", kHigher, kDuplicated,
+    {"deduplication_window", kHigher, kDuplicated,
      later("raise the deduplication window to {1}, so that it covers a late retry.")},
-    {"unsettled_limit", kHigher, kTooSlow,
+    {"max_in_flight", kHigher, kTooSlow,
      later("allow {1} unacknowledged messages, so that no worker stands idle.")},
     {"memory", kLower, kTooCostly, later("lower the memory to {1}, which costs less.")},
     {"vcpu", kLower, kTooCostly, later("lower the vCPUs to {1}, which costs less.")},
 };
 
 constexpr Tuning kOfQueues[] = {
-    {"tries", kHigher, kUnapplied,
+    {"max_attempts", kHigher, kUnapplied,
      later("allow {1} delivery attempts, so that a message outlasts a short outage.")},
     {"ack_timeout", kHigher, kDuplicated | kUnapplied | kTooSlow,
      later("raise the <ack timeout> to {1}, so that a slow handler keeps its message.")},
@@ -53,7 +53,7 @@ constexpr Tuning kOfTopics[] = {
      later("start at the earliest offset, so that a group without a committed offset skips nothing.")},
     {"transactional", "true", kDuplicated,
      later("publish in a transaction with the consumed offset, so that both commit or neither does.")},
-    {"drops_retries", "true", kDuplicated | kReordered,
+    {"idempotent_producer", "true", kDuplicated | kReordered,
      later("turn on the idempotent producer, so that the broker drops the producer's own retries.")},
     {"partition_by", "key", kDuplicated | kReordered,
      later("partition by key, so that one consumer handles an entity's messages in order.")},
@@ -68,7 +68,7 @@ void propose_dead_letters(Proposals& proposals, const BrokerParams& params) {
         .add("dead letters", kUnapplied | kDuplicated | kTooSlow,
              later("limit redeliveries and add a <dead letters>, so that a message that always fails is kept "
                    "without blocking the others."))
-        .settings = {{"tries", "5"}, dead_letters};
+        .settings = {{"max_attempts", "5"}, dead_letters};
   } else if (!params.dead_letter_queue) {
     proposals
         .add("dead letters", kUnapplied,

@@ -8,6 +8,7 @@
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/parts/broker.hpp"
+#include "sim/parts/consumer_params.hpp"
 #include "sim/queues/products.hpp"
 #include "verdict/repair/kinds/all.hpp"
 
@@ -26,7 +27,7 @@ constexpr Tuning kOfEveryConsumer[] = {
     {"acks_on_crash", "false", kUnapplied,
      later("requeue a task whose process is killed, so that a crash does not lose it."), "true"},
     {"batch", kLower, kAnyHarm | kTooSlow, kSmallerBatch},
-    {"lists_failures", "true", kDuplicated | kUnapplied,
+    {"partial_batch_response", "true", kDuplicated | kUnapplied,
      later("report which messages of a batch failed, so that only those are redelivered.")},
     {"blocks_connection", "false", kAnyHarm | kTooSlow,
      later("send heartbeats from another thread, so that a long handler keeps its connection.")},
@@ -36,17 +37,20 @@ constexpr Tuning kOfEveryConsumer[] = {
      later("send <an ack> for each message, so that it never covers one that is in progress.")},
 };
 
-constexpr Tuning kOfCapacity[] = {
-    {"workers", "1", kReordered, later("handle one message at a time, so that none overtakes another.")},
-    {"replicas", "1", kReordered, later("run one process, so that no message overtakes another.")},
-    {"workers", kHigher, kTooSlow | kUnapplied,
-     later("handle {1} messages at once, so that fewer of them wait.")},
-    {"replicas", kHigher, kTooSlow, later("run {1} processes, so that fewer messages wait.")},
-    {"prefetch", kHigher, kTooSlow, kHigherPrefetch},
-    {"requeue_after", kLower, kTooSlow,
-     later("retry a failed message after {1}, so that it finishes sooner.")},
-    {"replicas", kLower, kTooCostly, later("lower the number of processes to {1}, which costs less.")},
-};
+void tune_capacity(Proposals& proposals, std::string_view concurrency) {
+  const Tuning tunings[] = {
+      {concurrency, "1", kReordered, later("handle one message at a time, so that none overtakes another.")},
+      {"replicas", "1", kReordered, later("run one process, so that no message overtakes another.")},
+      {concurrency, kHigher, kTooSlow | kUnapplied,
+       later("handle {1} messages at once, so that fewer of them wait.")},
+      {"replicas", kHigher, kTooSlow, later("run {1} processes, so that fewer messages wait.")},
+      {"prefetch", kHigher, kTooSlow, kHigherPrefetch},
+      {"requeue_after", kLower, kTooSlow,
+       later("retry a failed message after {1}, so that it finishes sooner.")},
+      {"replicas", kLower, kTooCostly, later("lower the number of processes to {1}, which costs less.")},
+  };
+  proposals.tune(tunings);
+}
 
 constexpr Tuning kWithLeases[] = {
     {"renews", "held", kAnyHarm,
@@ -153,7 +157,7 @@ void propose_for_consumer(Proposals& proposals) {
                   later("set the prefetch count to {1}, so that no message waits in the client's buffer."));
   if (const std::int64_t busy = params.workers * params.batch; busy > params.prefetch.value_or(INT64_MAX))
     proposals.set("prefetch", std::to_string(busy), kTooSlow, kHigherPrefetch);
-  proposals.tune(kOfCapacity);
+  tune_capacity(proposals, concurrency_key(params));
   for (const int factor : {2, 8, 64}) {
     if (params.timeout && *params.timeout <= 24h)
       propose_timeout(proposals, params, round_duration(*params.timeout * factor));

@@ -6,7 +6,7 @@ namespace ackboard {
 
 void propose_for_store(Proposals& proposals) {
   static constexpr Tuning kTunings[] = {
-      {"outlives_crash", "everything", kDuplicated | kUnapplied,
+      {"survives_crash", "everything", kDuplicated | kUnapplied,
        later("turn on persistence (`appendonly yes` in Redis), so that a crash does not erase the keys.")},
       {"unique_record", "true", kDuplicated,
        later("put a unique constraint on the key of the deduplication table, so that only one of two "
@@ -19,11 +19,17 @@ void propose_for_store(Proposals& proposals) {
              "outdated read.")},
       {"isolation", "serializable", kDuplicated,
        later("use serializable isolation, so that only one of two concurrent copies can commit.")},
+  };
+  static constexpr Tuning kConnections[] = {
       {"concurrency", kHigher, kTooSlow, later("allow {1} connections, so that fewer requests wait.")},
+  };
+  static constexpr Tuning kSavings[] = {
       {"memory", kLower, kTooCostly, later("lower the memory to {1}, which costs less.")},
       {"vcpu", kLower, kTooCostly, later("lower the vCPUs to {1}, which costs less.")},
   };
   proposals.tune(kTunings);
+  if (proposals.part().role == Role::store) proposals.tune(kConnections);
+  proposals.tune(kSavings);
   if (proposals.board().has_conditions)
     proposals.set(
         "isolation", "serializable", kUnapplied,
