@@ -13,7 +13,6 @@
 #include <utility>
 
 #include "io/document/try_settings.hpp"
-#include "io/scenario/cdk_names.hpp"
 #include "io/text/encoding.hpp"
 #include "levels/level/level.hpp"
 #include "report/json/problems_json.hpp"
@@ -85,8 +84,7 @@ Input read_bytes(const std::string& file, Console& console) {
   return input;
 }
 
-ScenarioFile read_scenario_file(const std::string& given, const ReadOptions& options, Console& console) {
-  const std::string file = renamed_cdk_file(given);
+ScenarioFile read_scenario_file(const std::string& file, const ReadOptions& options, Console& console) {
   Input input = read_input(file, console);
   if (input.text) {
     ScenarioFile read = scenario_of_text(file, std::move(*input.text), options);

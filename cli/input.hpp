@@ -45,7 +45,7 @@ struct GivenFiles {
 };
 GivenFiles files_of(const std::vector<std::string>& given);
 
-ScenarioFile read_scenario_file(const std::string& given, const ReadOptions& options, Console& console);
+ScenarioFile read_scenario_file(const std::string& file, const ReadOptions& options, Console& console);
 
 // The text from which an error may quote a line. It is empty for a file with options of `try`, which can be
 // secret.

@@ -139,11 +139,6 @@ CommandAction declare_run(CLI::App& app) {
   app.add_option("--player-url", arguments->player_url, "Link each failure to the web player at this URL")
       ->type_name("URL")
       ->envname("ACKBOARD_PLAYER_URL");
-  // What it asked for is the rule now; scripts that say it go on.
-  app.add_flag(
-         "--require-goals", [](std::int64_t) {},
-         "Does nothing: a variant without goals is always inconclusive (status 3)")
-      ->group("");  // not in the help
   app.footer(kRunFooter);
   return [arguments](Console& console) { return run_files(*arguments, console); };
 }

@@ -5,13 +5,20 @@
 #include <set>
 #include <utility>
 
-#include "io/scenario/cdk_names.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard::infra {
 namespace {
+
+// CDK ends each logical ID with a hash. Returns "Orders" for "Orders1A2B3C4D", and any other name as it is.
+std::string without_cdk_hash(const std::string& name) {
+  constexpr std::size_t kHashLength = 8;
+  if (name.size() <= kHashLength) return name;
+  const std::size_t end = name.size() - kHashLength;
+  return name.find_first_not_of("0123456789ABCDEF", end) == std::string::npos ? name.substr(0, end) : name;
+}
 
 // AWS's default for a number, and the values that Ackboard accepts.
 struct NumberRule {
@@ -103,8 +110,9 @@ void add_queue_fields(ImportedQueue& imported) {
        numbers.visibility == 0 ? "1 ms stands for 0 s" : ""},
       {"time_to_live", seconds_json(numbers.retention), queue.retention},
       {"dead_letter_queue", choice_json(numbers.has_redrive), queue.redrive},
-      numbers.has_redrive == false ? Field{"max_attempts", "\"unlimited\"", queue.redrive}
-                                   : Field{"max_attempts", count_json(numbers.max_receives), queue.max_receives}};
+      numbers.has_redrive == false
+          ? Field{"max_attempts", "\"unlimited\"", queue.redrive}
+          : Field{"max_attempts", count_json(numbers.max_receives), queue.max_receives}};
   if (Property kept = queue.dead_letter_retention; numbers.has_redrive != false) {
     if (kept.path.empty())
       kept = {Property::State::unresolved, "", queue.redrive.path, queue.redrive.place,
@@ -114,7 +122,8 @@ void add_queue_fields(ImportedQueue& imported) {
   }
   if (numbers.is_fifo != true) return;
   imported.fields.push_back(
-      {"deduplicate_by", choice_json(flag_in(queue.deduplicates_content, false), "\"content\"", "\"business_id\""),
+      {"deduplicate_by",
+       choice_json(flag_in(queue.deduplicates_content, false), "\"content\"", "\"business_id\""),
        queue.deduplicates_content});
 }
 
@@ -126,8 +135,10 @@ Field concurrency_field(const ImportedConsumer& consumer) {
   if (!numbers.reserved_concurrency) return {"concurrency", "", reserved};
   if (*numbers.reserved_concurrency < *numbers.max_concurrency)
     return {"concurrency", count_json(numbers.reserved_concurrency), reserved};
-  if (*numbers.max_concurrency != kNoLimit) return {"concurrency", count_json(numbers.max_concurrency), maximum};
-  return {"concurrency", count_json(kFirstConcurrency), maximum, "Lambda starts with 5 and adds more under load"};
+  if (*numbers.max_concurrency != kNoLimit)
+    return {"concurrency", count_json(numbers.max_concurrency), maximum};
+  return {"concurrency", count_json(kFirstConcurrency), maximum,
+          "Lambda starts with 5 and adds more under load"};
 }
 
 ImportedConsumer consumer_of(Mapping given) {
@@ -142,11 +153,12 @@ ImportedConsumer consumer_of(Mapping given) {
                           number_in(mapping.batch, kBatchRule),
                           number_in(mapping.max_concurrency, kMaxConcurrencyRule),
                           number_in(mapping.function.reserved_concurrency, kReservedRule)};
-  consumer.fields = {{"timeout", seconds_json(numbers.timeout), mapping.function.timeout},
-                     {"batch", count_json(numbers.batch), mapping.batch},
-                     {"partial_batch_response", choice_json(numbers.reports_failures), mapping.reports_failures,
-                      numbers.reports_failures == true ? "your code must return batchItemFailures" : ""},
-                     concurrency_field(consumer)};
+  consumer.fields = {
+      {"timeout", seconds_json(numbers.timeout), mapping.function.timeout},
+      {"batch", count_json(numbers.batch), mapping.batch},
+      {"partial_batch_response", choice_json(numbers.reports_failures), mapping.reports_failures,
+       numbers.reports_failures == true ? "your code must return batchItemFailures" : ""},
+      concurrency_field(consumer)};
   return consumer;
 }
 

@@ -134,7 +134,7 @@ Films films_of(const FileRun& run) {
 Json run_report_json(const Findings& report, const Films& films) {
   Json json = report_head_json(report);
   for (const FileFindings& file : report.files) json["files"].push_back(run_file_json(file, films));
-  // Schema version 1 had the keys of a single file at the top level, and scripts still read them there.
+  // A report on a single file also has that file's keys at the top level, as docs/web.md shows.
   if (report.files.size() == 1) {
     json.update(run_file_json(report.files.front(), {}));
     json["status"] = static_cast<int>(report.status);

@@ -228,7 +228,8 @@ Json prediction_json(const Level& level, const Prediction& prediction, bool answ
   const MeasureKind& measure = *prediction.measure;
   Json choices = Json::array();
   for (const std::int64_t choice : prediction.choices) choices.push_back(amount_json(measure.unit, choice));
-  Json json = {{"question", prediction.question}, {"measure", report_name(measure)}, {"choices", std::move(choices)}};
+  Json json = {
+      {"question", prediction.question}, {"measure", report_name(measure)}, {"choices", std::move(choices)}};
   if (answered) {
     const RunReport report = run_and_judge(level.untouched.board, level.seed, {});
     json["right"] = amount_json(measure.unit, value_in(report, measure));
@@ -264,9 +265,8 @@ void add_solution(const Level& level, Json& json) {
   if (debrief.limit) {
     Json misses = Json::array();
     for (const MeasureKind* measure : debrief.limit->misses) misses.push_back(report_name(*measure));
-    json["debrief"]["limit"] = {{"misses", std::move(misses)},
-                                {"why", debrief.limit->why},
-                                {"see", debrief.limit->see}};
+    json["debrief"]["limit"] = {
+        {"misses", std::move(misses)}, {"why", debrief.limit->why}, {"see", debrief.limit->see}};
   }
   Json& answers = json["answers"] = Json::array();
   for (std::size_t at = 0; at < level.answers.size(); ++at) {
@@ -408,16 +408,13 @@ std::string level_list_text(const Style& style) {
                       style.columns) +
             paragraph("    ", level.lesson.task, style.columns);
   }
-  std::vector<std::string> retired;
-  for (const RetiredLevelFile& file : retired_level_files()) retired.emplace_back(file.name);
   std::vector<std::string> path;
   for (const std::size_t at : path_levels()) path.push_back(std::to_string(at + 1));
   return text + "\n" +
          paragraph("The path: ",
                    "levels " + listed(path) + ", then ackboard levels exercise " +
                        std::to_string(first_level_with_exercise() + 1),
-                   style.columns) +
-         paragraph("", "Retired levels, which still open by name: " + listed(retired) + '.', style.columns);
+                   style.columns);
 }
 
 }  // namespace ackboard

@@ -65,12 +65,10 @@ TEST_CASE("a note of the file says why a fault never comes, so the run says no m
 
 TEST_CASE("a variant that takes the goals of the file away proves nothing, and says so") {
   const std::string text = changed("\"id_check\"}}", "\"id_check\"}}, \"goals\": null");
-  for (const Answer& answer :
-       {ackboard_says({"run", "-"}, text), ackboard_says({"run", "-", "--require-goals"}, text)}) {
-    CHECK(answer.status == 3);
-    CHECK(contains(answer.out, "1 variant is inconclusive"));
-    CHECK(says(answer.out, "\"duplicates\" and \"completion_time\" were "));
-  }
+  const Answer answer = ackboard_says({"run", "-"}, text);
+  CHECK(answer.status == 3);
+  CHECK(contains(answer.out, "1 variant is inconclusive"));
+  CHECK(says(answer.out, "\"duplicates\" and \"completion_time\" were "));
 }
 
 TEST_CASE("check names no variant where the file has none") {

@@ -59,23 +59,7 @@ TEST_CASE("a text that quotes a report is not taken for one") {
   CHECK(ackboard_says({"run", mini_board(), "--report", "markdown=" + project.file("notes.md")}).status == 2);
 }
 
-TEST_CASE("the names of a CDK import work with and without their hash") {
-  const Project project;
-  project.write("stack.yaml", kCdkStack);
-  REQUIRE(project.run("import stack.yaml --out o").status == 0);
-  const auto run_as = [&](const std::string& queue, const std::string& function) {
-    return project.run("run o/" + queue + ".json --set board." + function +
-                       ".handling_time=1ms --set 'board." + function +
-                       R"(.handler=["effect", "ack"]' --set links.1.to=)" + function);
-  };
-  CHECK(run_as("Orders", "Charge").status == 0);
-  CHECK(run_as("Orders1A2B3C4D", "Charge5E6F7A8B").status == 0);
-  CHECK(run_as("OrdersFFFFFFFF", "Charge").status == 2);
-  CHECK(project.run("import stack.yaml --check o/Orders1A2B3C4D.json --ignore board.Charge5E6F7A8B.timeout")
-            .status == 0);
-}
-
-TEST_CASE("a stored name that a script adds wins over the usual name") {
+TEST_CASE("in a file that has both names of a key, the older one wins") {
   const Project project;
   project.write("stack.yaml", kCdkStack);
   REQUIRE(project.run("import stack.yaml").status == 0);
