@@ -13,6 +13,7 @@ dependencies:
   - ninja
   - cli11 >=2.5,<3
   - nlohmann_json >=3.12,<4
+  - utfcpp
   - xxhash
   - yaml
   # the player
@@ -30,6 +31,7 @@ dependencies:
   # `try`
   - sel(linux): libbson
   - sel(linux): lz4-c
+  - sel(linux): minizip
   - sel(linux): openssl
   - sel(linux): snappy
   - sel(linux): zstd

@@ -54,8 +54,11 @@ std::string_view quotable_text(std::string_view text) { return may_have_try_memb
 
 Input read_input(const std::string& file, Console& console) {
   Input input = read_bytes(file, console);
-  if (input.text) input.text = as_utf8(*input.text);
-  return input;
+  if (!input.text) return input;
+  input.text = as_utf8(*input.text);
+  const std::optional<Problem> problem = encoding_problem(*input.text, file);
+  if (!problem) return input;
+  return {input.name, {}, place_text(problem->place) + ": " + problem->message, problem};
 }
 
 Input read_bytes(const std::string& file, Console& console) {

@@ -14,13 +14,14 @@
 namespace ackboard {
 
 struct Input {
-  std::string name;                 // for people: the file, or "standard input"
-  std::optional<std::string> text;  // nothing if it could not be read
-  std::string fault;                // then why: "no such file or directory"
+  std::string name;                     // for people: the file, or "standard input"
+  std::optional<std::string> text;      // nothing if it could not be read
+  std::string fault;                    // then why: "no such file or directory"
+  std::optional<Problem> wrong_byte{};  // set if it could not be decoded; `fault` says the same
 };
 
 inline Problem unreadable(const Input& input) {
-  return {{}, "", "The file cannot be read: " + input.fault + ".", ""};
+  return input.wrong_byte.value_or(Problem{{}, "", "The file cannot be read: " + input.fault + ".", ""});
 }
 
 // Prints the error, on standard output if the format is JSON. All three return ExitStatus::bad_input.

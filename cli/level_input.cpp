@@ -98,10 +98,9 @@ std::string with_line_feeds(std::string text) {
 }  // namespace
 
 std::vector<NamedAnswer> read_code_list(const std::string& text, const std::string& level) {
-  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF", kAroundName = " \t\r,;:.|`\"<>()-";
+  constexpr std::string_view kAroundName = " \t\r,;:.|`\"<>()-";
   std::vector<NamedAnswer> answers;
-  std::istringstream lines(
-      with_line_feeds(text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0)));
+  std::istringstream lines(with_line_feeds(text));
   std::size_t number = 1;
   for (std::string line; std::getline(lines, line); ++number) {
     if (trimmed(line).starts_with('#')) continue;

@@ -17,7 +17,6 @@
 #include "io/document/node_edit.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/json/json.hpp"
-#include "io/text/encoding.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/division/parallel.hpp"
@@ -283,7 +282,7 @@ ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options
           why_unwritable(file, is_scenario ? FileKind::scenario : FileKind::trial_settings);
       !error.empty())
     return report_bad_input(error, "", arguments.format, console);
-  const Node stored = parse_document(as_utf8(read_whole_file(file).value_or(""))).root.value_or(Node{});
+  const Node stored = parse_document(read_whole_file(file).value_or("")).root.value_or(Node{});
   const trial::TrialOptions of_trial = options;
   if (!arguments.options.setting("contract").empty() && node_at(stored, "try").find("contract") != nullptr)
     return report_bad_input("--contract would replace the answers in " + file + ", so leave it out", "",

@@ -13,12 +13,13 @@ ROOT = Path(__file__).resolve().parent.parent
 Notice = tuple[str, str]  # a title and a text
 
 # Each library has the name of its Debian package, as a glob. tests/package/notices_test.py compares them with a build.
-ENGINE = {"nlohmann/json": "nlohmann-json3-dev", "xxHash": "libxxhash-dev"}
+ENGINE = {"nlohmann/json": "nlohmann-json3-dev", "UTF8-CPP": "libutfcpp-dev", "xxHash": "libxxhash-dev"}
 COMMAND = {"CLI11": "libcli11-dev", "LibYAML": "libyaml-dev"}
 BOOST = {"Boost": "libboost[0-9]*[0-9]-dev"}
 ZLIB = {"zlib": "zlib1g-dev"}
 TRY = BOOST | ZLIB | {"OpenSSL": "libssl-dev", "SQLite": "libsqlite3-dev", "Snappy": "libsnappy-dev",
-                      "LZ4": "liblz4-dev", "Zstandard": "libzstd-dev", "libbson": "libbson-dev"}
+                      "LZ4": "liblz4-dev", "Zstandard": "libzstd-dev", "libbson": "libbson-dev",
+                      "MiniZip": "libminizip-dev"}
 PLAYER = BOOST | ZLIB | {"Dear ImGui": "libimgui-dev", "stb": "libstb-dev"}  # stb is a part of Dear ImGui
 WINDOW = {"GLFW": "libglfw3-dev", "libpng": "libpng-dev", "libglvnd": "libgl-dev"}
 NATIVE = {"GNU C Library": "libc6-dev", "libstdc++ and libgcc": "libstdc++-*-dev"}

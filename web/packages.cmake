@@ -14,13 +14,14 @@ endif()
 
 set(web_headers "${PROJECT_BINARY_DIR}/include")
 file(MAKE_DIRECTORY "${web_headers}")
-foreach(header xxhash.h nlohmann CLI boost)
+foreach(header xxhash.h utf8cpp nlohmann CLI boost)
   find_path(folder_of_${header} "${header}" PATHS /usr/include /usr/local/include /opt/homebrew/include
             NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH REQUIRED)
   file(CREATE_LINK "${folder_of_${header}}/${header}" "${web_headers}/${header}" SYMBOLIC)
 endforeach()
 
 set(XXHASH_INCLUDE_DIR "${web_headers}")
+set(UTFCPP_INCLUDE_DIR "${web_headers}/utf8cpp")
 foreach(name nlohmann_json::nlohmann_json CLI11::CLI11 Threads::Threads)
   add_library(${name} INTERFACE IMPORTED)
 endforeach()

@@ -12,16 +12,17 @@ const kLargestScenario = 1 << 20;  // bytes of one that a link names
 const kLongestText = 100_000;
 if (asked.get('embed') === '1') document.body.classList.add('embedded');
 
-// Returns the text of a file in UTF-8, UTF-16 or Windows-1252, the encodings that the command reads.
-function decodeFile(buffer) {
-  const [first, second] = new Uint8Array(buffer);
-  if ((first === 0xFF && second === 0xFE) || second === 0) return new TextDecoder('utf-16le').decode(buffer);
-  if ((first === 0xFE && second === 0xFF) || first === 0) return new TextDecoder('utf-16be').decode(buffer);
-  try {
-    return new TextDecoder('utf-8', {fatal: true}).decode(buffer);
-  } catch {
-    return new TextDecoder('windows-1252').decode(buffer);
-  }
+// Decodes a file as io/text/encoding.hpp does. Throws an error with the position of the first wrong byte.
+function decodeFile(buffer, name) {
+  const mark = new Uint8Array(buffer.slice(0, 2)).join();
+  const encoding = mark === '255,254' ? 'utf-16le' : mark === '254,255' ? 'utf-16be' : 'utf-8';
+  const text = new TextDecoder(encoding).decode(buffer);
+  let wrong = text.indexOf('\0');
+  try { new TextDecoder(encoding, {fatal: true}).decode(buffer); } catch { wrong = text.search(/\0|\uFFFD/); }
+  if (wrong < 0) return text;
+  const lines = text.slice(0, wrong).split('\n');
+  throw new Error(`${name} is not UTF-8 at line ${lines.length}, column ${[...lines.pop()].length + 1}. ` +
+                  'Convert it: iconv -f ENCODING -t UTF-8');
 }
 
 // ---- what is kept ----------------------------------------------------------------------------------------------------
@@ -47,7 +48,7 @@ async function fetched(address) {
   if (from.origin !== location.origin) throw new Error('A scenario must come from this site.');
   const answer = await fetch(from);
   if (!answer.ok) throw new Error(`There is no scenario at ${from.pathname}.`);
-  const text = decodeFile(await answer.arrayBuffer());
+  const text = decodeFile(await answer.arrayBuffer(), from.pathname);
   if (text.length > kLargestScenario) throw new Error('That scenario is larger than 1 MB.');
   const name = decodeURIComponent(from.pathname.split('/').pop()) || 'scenario.json';
   files.set(name, text);
@@ -159,8 +160,12 @@ function pasted(text) {
 }
 
 async function openFile(file) {
-  if (file.size > kLargestScenario) return program.ccall('ackboard_tell', null, ['string'], ['That scenario is larger than 1 MB.']);
-  program.ccall('ackboard_open', null, ['string', 'string'], [decodeFile(await file.arrayBuffer()), file.name]);
+  try {
+    if (file.size > kLargestScenario) throw new Error('That scenario is larger than 1 MB.');
+    program.ccall('ackboard_open', null, ['string', 'string'], [decodeFile(await file.arrayBuffer(), file.name), file.name]);
+  } catch (error) {
+    program.ccall('ackboard_tell', null, ['string'], [error.message]);
+  }
 }
 
 // ---- pointer and touch -----------------------------------------------------------------------------------------------

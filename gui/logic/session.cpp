@@ -15,6 +15,7 @@
 #include "io/document/node_edit.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/scenario/standard_words.hpp"
+#include "io/text/encoding.hpp"
 #include "levels/level/level.hpp"
 
 namespace ackboard {
@@ -51,7 +52,9 @@ std::vector<Problem> problems_of_size(const Scenario& scenario) {
 
 }  // namespace
 
-std::vector<Problem> Session::open(std::string_view text, std::filesystem::path file) {
+std::vector<Problem> Session::open(std::string_view bytes, std::filesystem::path file) {
+  const std::string text = as_utf8(bytes);
+  if (auto problem = encoding_problem(text, file.string())) return {std::move(*problem)};
   ReadResult read = read_scenario_or_level(text, {});
   ParsedDocument parsed = parse_scenario_document(text);
   if (read.scenario) {

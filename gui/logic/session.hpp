@@ -27,7 +27,7 @@ class Session {
  public:
   // Opens a document, even an unfinished one, which has no boards yet. If it returns problems, all is as it
   // was.
-  std::vector<Problem> open(std::string_view text, std::filesystem::path file);
+  std::vector<Problem> open(std::string_view bytes, std::filesystem::path file);
   [[nodiscard]] bool is_open() const { return edits_.has_value(); }
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
   // Whether that file has comments, which saving drops.

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "gui/views/imgui_compat.hpp"
+#include "io/text/encoding.hpp"
 
 namespace ackboard {
 namespace {
@@ -37,19 +38,6 @@ std::unordered_map<std::uint64_t, FontGlyph> glyphs_by_place() {
     }
   }
   return glyphs;
-}
-
-void append_utf8(std::string& text, unsigned code) {
-  if (code < 0x80) {
-    text += static_cast<char>(code);
-  } else if (code < 0x800) {
-    text += static_cast<char>(0xC0U | code >> 6U);
-    text += static_cast<char>(0x80U | (code & 0x3FU));
-  } else {
-    text += static_cast<char>(0xE0U | code >> 12U);
-    text += static_cast<char>(0x80U | (code >> 6U & 0x3FU));
-    text += static_cast<char>(0x80U | (code & 0x3FU));
-  }
 }
 
 // Adds the glyph to the last line if it continues that line. `corner` is its upper left one.

@@ -277,30 +277,13 @@ ParsedDocument build_document(std::string_view text) {
   return builder.take();
 }
 
-// The JSON library looks into neither comments nor what follows a NUL, so bytes are judged first.
-std::optional<Problem> wrong_byte(std::string_view text) {
-  std::size_t offset = 0;
-  while (offset < text.size() && text[offset] != '\0') {
-    const std::size_t length = character_length(text.substr(offset));
-    if (length == 0) break;
-    offset += length;
-  }
-  if (offset == text.size()) return std::nullopt;
-  TextCursor cursor(text.substr(0, offset));
-  cursor.pass(offset);
-  if (text[offset] == '\0') {
-    return Problem{cursor.place(), "", "The text contains a NUL byte; save it as UTF-8.", ""};
-  }
-  return Problem{cursor.place(), "", "The text is damaged or in an unsupported encoding; save it as UTF-8.",
-                 ""};
-}
-
 bool before(const Problem& left, const Problem& right) { return left.place < right.place; }
 
 }  // namespace
 
 ParsedDocument parse_value(std::string_view text) {
-  if (auto problem = wrong_byte(text)) return {std::nullopt, {std::move(*problem)}};
+  // The JSON library checks neither comments nor what follows a NUL.
+  if (auto problem = encoding_problem(text)) return {std::nullopt, {std::move(*problem)}};
   ParsedDocument document = build_document(text);
   std::stable_sort(document.problems.begin(), document.problems.end(), before);
   return document;

@@ -15,8 +15,6 @@
 namespace ackboard {
 namespace {
 
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-
 // Bytes of the comment that `text` begins with, without the end of a line comment's line; 0 if none.
 std::size_t comment_length(std::string_view text) {
   if (text.starts_with("//")) return std::min(text.find_first_of("\r\n"), text.size());
@@ -46,9 +44,7 @@ std::size_t blank_length(std::string_view text) {
   return is_invisible_space(character.code) ? character.bytes : 0;
 }
 
-TextCursor::TextCursor(std::string_view text) : text_(text) {
-  if (text_.starts_with(kByteOrderMark)) offset_ = kByteOrderMark.size();
-}
+TextCursor::TextCursor(std::string_view text) : text_(text) {}
 
 char TextCursor::peek(std::size_t ahead) const {
   return ahead < text_.size() - offset_ ? text_[offset_ + ahead] : '\0';

@@ -1,16 +1,23 @@
-// Converts a text file to UTF-8, whichever encoding an editor or a shell saved it in.
+// Decodes text files. Ackboard reads UTF-8, and UTF-16 that starts with a byte order mark.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
+#include "io/document/document.hpp"
+
 namespace ackboard {
 
-// Returns the text as UTF-8 without a byte order mark. The input may be UTF-8, UTF-16 or UTF-32 (in either
-// byte order, with or without a byte order mark), or Windows-1252. Every character keeps its line and column.
-//
-// If the input is none of these, the result is invalid UTF-8 from the first bad character on, so that the
-// parser reports that position. Converting a result again does not change it.
+// Converts UTF-16 to UTF-8, and removes a byte order mark. Text without a mark keeps its bytes. Damaged
+// UTF-16 ends with an invalid byte at the position of the damage. Converting a result again does not change
+// it.
 std::string as_utf8(std::string_view bytes);
+
+// Reports the first byte of `text` that is NUL or not UTF-8, with the command that converts `file`.
+// `text` is a result of as_utf8(). `file` is empty or "-" if the text has no file.
+std::optional<Problem> encoding_problem(std::string_view text, const std::string& file = {});
+
+void append_utf8(std::string& text, char32_t code);
 
 }  // namespace ackboard

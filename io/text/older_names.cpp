@@ -1,7 +1,6 @@
 #include "io/text/older_names.hpp"
 
 #include "io/text/spelling.hpp"
-#include "sim/measure_kind.hpp"
 
 namespace ackboard {
 namespace {
@@ -48,16 +47,10 @@ std::string report_name(std::string_view path, NameScope scope) {
   return with_last_name(path, scope, &OlderName::name, &OlderName::older);
 }
 
-std::string report_name(const MeasureKind& measure) {
-  return report_name(measure.name, NameScope::measure);
-}
+std::string report_name(const MeasureKind& measure) { return report_name(measure.name, NameScope::measure); }
 
 NameScope scope_of_part(std::string_view kind) {
   return is_spelling_of(kind, "worker") ? NameScope::worker : NameScope::part;
-}
-
-const MeasureKind* measure_named(std::string_view name) {
-  return find_measure_kind(current_name(name, NameScope::measure));
 }
 
 }  // namespace ackboard

@@ -8,9 +8,9 @@
 #include <string>
 #include <string_view>
 
-namespace ackboard {
+#include "sim/measure_kind.hpp"
 
-struct MeasureKind;
+namespace ackboard {
 
 enum class NameScope : std::uint8_t {
   part,     // a key of any part
@@ -37,6 +37,8 @@ std::string report_name(const MeasureKind& measure);
 NameScope scope_of_part(std::string_view kind);
 
 // Returns the measure that has this current or older name, or null.
-const MeasureKind* measure_named(std::string_view name);
+inline const MeasureKind* measure_named(std::string_view name) {
+  return find_measure_kind(current_name(name, NameScope::measure));
+}
 
 }  // namespace ackboard

@@ -1,5 +1,7 @@
 #include "io/text/quoted_text.hpp"
 
+#include <utf8/unchecked.h>
+
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -28,14 +30,6 @@ std::uint8_t byte_at(std::string_view text, std::size_t index) {
   return static_cast<std::uint8_t>(text[index]);
 }
 
-bool continues(std::string_view text, std::size_t from, std::size_t to) {
-  if (text.size() < to) return false;
-  for (std::size_t index = from; index < to; ++index) {
-    if ((byte_at(text, index) & 0xC0U) != 0x80U) return false;
-  }
-  return true;
-}
-
 void append_escape(std::string& out, char32_t code) {
   constexpr std::string_view digits = "0123456789abcdef";
   out += "\\u";
@@ -59,30 +53,17 @@ TakenCharacter take_character(std::string_view& text) {
 
 std::size_t character_length(std::string_view text) {
   if (text.empty()) return 0;
-  const std::uint8_t first = byte_at(text, 0);
-  if (first < 0x80U) return 1;
-  const std::uint8_t second = text.size() > 1 ? byte_at(text, 1) : std::uint8_t{0};
-  if (first >= 0xC2U && first <= 0xDFU) return continues(text, 1, 2) ? 2 : 0;
-  if (first >= 0xE0U && first <= 0xEFU) {
-    if (first == 0xE0U && second < 0xA0U) return 0;  // overlong
-    if (first == 0xEDU && second > 0x9FU) return 0;  // a surrogate
-    return continues(text, 1, 3) ? 3 : 0;
-  }
-  if (first >= 0xF0U && first <= 0xF4U) {
-    if (first == 0xF0U && second < 0x90U) return 0;  // overlong
-    if (first == 0xF4U && second > 0x8FU) return 0;  // beyond U+10FFFF
-    return continues(text, 1, 4) ? 4 : 0;
-  }
-  return 0;
+  if (byte_at(text, 0) < 0x80U) return 1;
+  const std::string_view head = text.substr(0, 4);
+  auto end = head.begin();
+  if (utf8::find_invalid(end, head.end()) != end) utf8::unchecked::next(end);
+  return static_cast<std::size_t>(end - head.begin());
 }
 
 Character first_character(std::string_view text) {
   const std::size_t bytes = character_length(text);
   if (bytes == 0) return {1, U'\uFFFD'};
-  if (bytes == 1) return {1, byte_at(text, 0)};
-  char32_t code = byte_at(text, 0) & (0xFFU >> (bytes + 1));
-  for (std::size_t at = 1; at < bytes; ++at) code = (code << 6U) | (byte_at(text, at) & 0x3FU);
-  return {bytes, code};
+  return {bytes, utf8::unchecked::peek_next(text.begin())};
 }
 
 bool is_control(char32_t character) {

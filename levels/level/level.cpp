@@ -84,6 +84,10 @@ std::string nearest_level(std::string_view wrong) {
 ScenarioFile scenario_of_text(const std::string& file, std::string text, const ReadOptions& options) {
   ScenarioFile result{file, file == "-" ? "standard input" : file, std::move(text), {}, {}};
   result.text = as_utf8(result.text);
+  if (std::optional<Problem> problem = encoding_problem(result.text, file)) {
+    result.problems.push_back(std::move(*problem));
+    return result;
+  }
   ReadResult read = read_scenario_or_level(result.text, options);
   result.problems = std::move(read.problems);
   if (result.problems.empty()) result.scenario = std::move(read.scenario);

@@ -11,6 +11,7 @@
 #include "io/files/embedded.hpp"
 #include "io/json/json.hpp"
 #include "io/text/layout.hpp"
+#include "io/text/percent_coding.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
@@ -422,17 +423,6 @@ Heading heading_of(const RunScenario& page, Pair pair, const PageOptions& option
     lead.push_back(
         contrast_of(page.result.variants[pair.other], told, page.scenario.variants[pair.other].board));
   return {options.title.empty() ? finding : printable(options.title), joined(lead, " "), !overrun.empty()};
-}
-
-std::string percent_encoded(const std::string& text) {
-  constexpr std::string_view kHex = "0123456789ABCDEF";
-  std::string encoded;
-  for (const char letter : valid_utf8(text)) {
-    const auto byte = static_cast<unsigned char>(letter);
-    const bool is_plain = (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9');
-    encoded += is_plain ? std::string{letter} : std::string{'%', kHex[byte / 16U], kHex[byte % 16U]};
-  }
-  return encoded;
 }
 
 // Opens the variant whose story the page tells. Empty if the scenario is too large for a link.

@@ -27,12 +27,7 @@ class SourceText {
   std::size_t end_ = 0;  // of its line
 };
 
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";  // takes no column
-
-SourceText::SourceText(std::string_view text) : text_(text) {
-  if (text_.starts_with(kByteOrderMark)) text_.remove_prefix(kByteOrderMark.size());
-  enter_line(0);
-}
+SourceText::SourceText(std::string_view text) : text_(text) { enter_line(0); }
 
 void SourceText::enter_line(std::size_t start) {
   offset_ = start;

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <system_error>
 
+#include "io/text/percent_coding.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
 #include "report/text/comparison.hpp"
@@ -154,24 +155,9 @@ bool can_be_opened_again(const std::string& file) {
   return whole != "/dev/stdin" && !whole.starts_with("/dev/fd/") && !whole.starts_with("/proc/");
 }
 
-// As a part of an address.
-std::string percent_encoded(const std::string& word) {
-  constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./";
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
-  std::string text;
-  for (const char each : word) {
-    const auto byte = static_cast<unsigned char>(each);
-    if (kPlain.find(each) != std::string_view::npos)
-      text += each;
-    else
-      text += {'%', kDigits[byte >> 4U], kDigits[byte & 15U]};
-  }
-  return text;
-}
-
 std::string player_link(const std::string& url, const std::string& file, const std::string& variant) {
-  return url + (url.find('?') == std::string::npos ? "?" : "&") + "scenario=" + percent_encoded(file) +
-         "&variant=" + percent_encoded(variant) + "&at=break";
+  return url + (url.find('?') == std::string::npos ? "?" : "&") +
+         "scenario=" + percent_encoded(file, "-._~/") + "&variant=" + percent_encoded(variant) + "&at=break";
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 
 #include <array>
 
-#include "io/text/encoding.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "try/verdict.hpp"

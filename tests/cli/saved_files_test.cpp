@@ -1,7 +1,8 @@
 // Scenario files as editors, shells and word processors save them.
-#include <cstddef>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -9,6 +10,7 @@
 
 #include "io/document/document.hpp"
 #include "io/text/encoding.hpp"
+#include "io/text/shell_words.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/scenario_samples.hpp"
@@ -22,38 +24,55 @@ std::string saved(const std::string& name) { return source_path("tests/data/save
 
 std::string clean_text() { return as_utf8(file_text(saved("saved-utf16.json"))); }
 
-// Encodes code units as UTF-16 or UTF-32.
-template <class Units>
-std::string encoded(const Units& units, bool is_big_endian) {
-  constexpr std::size_t kBytes = sizeof(units[0]);
+std::string encoded(const std::u16string& units, bool is_big_endian) {
   std::string bytes;
-  for (const char32_t unit : units) {
-    for (std::size_t at = 0; at < kBytes; ++at)
-      bytes += static_cast<char>((unit >> (8 * (is_big_endian ? kBytes - 1 - at : at))) & 0xFFU);
+  for (const char16_t unit : units) {
+    const char high = static_cast<char>(unit >> 8U), low = static_cast<char>(unit & 0xFFU);
+    bytes += is_big_endian ? std::string{high, low} : std::string{low, high};
   }
   return bytes;
 }
 
 }  // namespace
 
-TEST_CASE("UTF-16 and UTF-32 are read in both byte orders, with and without a mark") {
+TEST_CASE("UTF-8 and UTF-16 with a byte order mark are read") {
   const std::string expected = "{\"a\": \"\u00E9\u2603\U0001F600\"}";
-  const std::u16string narrow = u"{\"a\": \"\u00E9\u2603\U0001F600\"}";
-  const std::u32string wide = U"{\"a\": \"\u00E9\u2603\U0001F600\"}";
-  for (const bool is_big_endian : {false, true}) {
-    CHECK(as_utf8(encoded(narrow, is_big_endian)) == expected);
-    CHECK(as_utf8(encoded(u"\uFEFF" + narrow, is_big_endian)) == expected);
-    CHECK(as_utf8(encoded(wide, is_big_endian)) == expected);
-    CHECK(as_utf8(encoded(U"\uFEFF" + wide, is_big_endian)) == expected);
-  }
+  const std::u16string marked = u"\uFEFF{\"a\": \"\u00E9\u2603\U0001F600\"}";
+  for (const bool is_big_endian : {false, true}) CHECK(as_utf8(encoded(marked, is_big_endian)) == expected);
   CHECK(as_utf8("\xEF\xBB\xBF" + expected) == expected);
 }
 
-TEST_CASE("Windows-1252 is read, but damaged text and other legacy encodings are errors") {
-  CHECK(as_utf8("{} // Gr\xF6\xDF\x65 \x80") == "{} // Gr\u00F6\u00DFe \u20AC");
-  CHECK_FALSE(parse_document("{\"a\": \"\xC3\xA9 \xE9\"}").root);
-  CHECK_FALSE(parse_document("{\"a\": \"\xEF\xEB\xE0\xF2\xE5\xE6\"}").root);  // Windows-1251
-  const std::string cut = encoded(std::u16string(u"{\n\"a\": 1}"), false) + '\n';
+TEST_CASE("a file in another encoding is an error, whose iconv command converts it") {
+  const auto [encoding, place] = GENERATE(table<std::string, std::string>(
+      {{"WINDOWS-1250", "2:12"}, {"UTF-16LE", "1:2"}, {"UTF-16BE", "1:1"}, {"UTF-32", "1:1"}}));
+  CAPTURE(encoding);
+  const TemporaryFolder folder;
+  const std::string file = folder.file("my orders.json"), name = "\u0141\u00F3d\u017A";
+  std::ofstream(folder.file("original")) << "{\n  \"name\": \"" + name + R"(", "version": 1,
+    "board": {"shop": {"kind": "producer", "jobs": 1}, "queue": {"kind": "broker"}, "worker": {"kind": "worker"}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"}],
+    "goals": {"duplicates": "none"}})";
+  const auto shell = [](const std::string& command) { return std::system(command.c_str()); };
+  REQUIRE(shell("iconv -f UTF-8 -t " + encoding + " " + shell_word(folder.file("original")) + " > " +
+                shell_word(file)) == 0);
+
+  const Answer refused = ackboard_says({"run", file});
+  CHECK(refused.status == 2);
+  CHECK(contains(refused.error, "json:" + place));
+  const auto report = nlohmann::json::parse(ackboard_says({"check", file, "--format", "json"}).out);
+  const std::string message = report.at("errors").at(0).at("message");
+  const std::size_t start = message.find("iconv");
+  std::string command = message.substr(start, message.rfind('`') - start);
+  CHECK(contains(refused.error, command));
+  REQUIRE(shell(command.replace(command.find("ENCODING"), 8, encoding)) == 0);
+  CHECK(contains(ackboard_says({"run", file}).out, name));
+}
+
+TEST_CASE("damaged text is an error at the position of the damage") {
+  CHECK(parse_document("{\"a\": \"\xC3\xA9 \xE9\"}").problems.at(0).place == Place{1, 10});
+  const std::u16string half_pair{u'\uFEFF', u'{', char16_t{0xD83D}, u'}'};
+  CHECK(parse_document(encoded(half_pair, true)).problems.at(0).place == Place{1, 2});
+  const std::string cut = encoded(std::u16string(u"\uFEFF{\n\"a\": 1}"), false) + '\n';
   CHECK(parse_document(cut).problems.at(0).place == Place{2, 8});
   CHECK(parse_document(as_utf8(cut)).problems.at(0).place == Place{2, 8});
 }

@@ -6,6 +6,7 @@
 
 #include "io/document/document.hpp"
 #include "io/document/error_limit.hpp"
+#include "io/text/encoding.hpp"
 #include "io/text/quoted_text.hpp"
 #include "tests/io/reading_check.hpp"
 #include "tests/support/catch.hpp"
@@ -19,7 +20,7 @@ using namespace std::string_literals;
 namespace {
 
 constexpr std::string_view kSample =
-    "\xEF\xBB\xBF{\r\n"
+    "{\r\n"
     "  \"title\": \"Größe \\\"☃\\\" \\u00e9\\ud83d\\ude00\",  // a comment ☃\n"
     "  /* another\r one */ \"board\": {\"workers\": 100, \"rate\": -12.5e-3, \"on\": true},\n"
     "  \"faults\": [[], {}, null, [1, 0.25, {\"every\": 10, \"of\": \"acknowledgment\"}]],\n"
@@ -81,14 +82,14 @@ TEST_CASE("every control character is told in a string, and between values unles
 }
 
 TEST_CASE("a NUL byte ends nothing") {
-  const std::string told = ": The text contains a NUL byte; save it as UTF-8.\n";
+  const std::string told = ": " + encoding_problem("\xFF").value().message + "\n";
   CHECK(problems_text(parse_document("{\"a\":1}\0{]"s).problems) == "1:8 " + told);
   CHECK(problems_text(parse_document("{} // x\0\n}"s).problems) == "1:8 " + told);
   CHECK(problems_text(parse_document("\0"s).problems) == "1:1 " + told);
 }
 
 TEST_CASE("bytes that are not UTF-8 are told, in comments too") {
-  const std::string told = ": The text is damaged or in an unsupported encoding; save it as UTF-8.\n";
+  const std::string told = ": " + encoding_problem("\xFF").value().message + "\n";
   for (const std::string wrong : {"\xE9", "\x80", "\xC0\xAF", "\xE0\x80\x80", "\xED\xA0\x80",
                                   "\xF4\x90\x80\x80", "\xFF", "\xE2\x98", "\xF0\x9D\x84"}) {
     CHECK(problems_text(parse_document("{\"é\": \"" + wrong + "\"}").problems) == "1:8 " + told);

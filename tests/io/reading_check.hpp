@@ -17,7 +17,7 @@ namespace ackboard {
 
 // The byte where a place lies, found without the reader's own counting; npos if there is no such place.
 inline std::size_t offset_of(std::string_view text, Place place) {
-  std::size_t offset = text.starts_with("\xEF\xBB\xBF") ? 3 : 0;
+  std::size_t offset = 0;
   for (std::uint32_t line = 1; line < place.line; ++line) {
     offset = text.find_first_of("\r\n", offset);
     if (offset == std::string_view::npos) return offset;

@@ -60,7 +60,7 @@ tidy() {
     xargs -P "$(nproc)" -I {} clang-tidy-22 --quiet --warnings-as-errors='*' \
       --checks='-bugprone-reserved-identifier,clang-diagnostic-reserved*' \
       --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
-      -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb \
+      -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem /usr/include/utf8cpp \
       -isystem /usr/include/libbson-1.0 -Xclang -fno-cxx-modules -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
       -Wreserved-identifier -DACKBOARD_{VERSION,SOURCE_DIR,BINARY_DIR,COMMAND,PYTHON,FONT_DIR,CODE_FONT_DIR}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }

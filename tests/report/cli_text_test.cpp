@@ -79,7 +79,7 @@ TEST_CASE("problems are found in one walk over the text, and an excerpt has the 
   const std::vector<Problem> problems{
       {{1, 2}, "", "One.", ""}, {{3, 1}, "", "Two.", ""}, {{2, 1}, "", "Three.", ""}};
   // Each way to end a line, and a byte order mark, which takes no column.
-  const std::string text = problems_text("x", problems, "\xEF\xBB\xBFone\r\ntwo\rthree\n", {});
+  const std::string text = problems_text("x", problems, "one\r\ntwo\rthree\n", {});
   CHECK(text ==
         "x:1:2: One.\n  1 | one\n       ^\n"
         "x:3:1: Two.\n  3 | three\n      ^\n"

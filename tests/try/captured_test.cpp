@@ -106,13 +106,15 @@ TEST_CASE("broken JSON is reported with its place") {
   }
 }
 
-TEST_CASE("a binary file survives as a template, and a text file becomes UTF-8") {
+TEST_CASE("a binary file survives as a template, and only a byte order mark changes a text") {
   std::string bytes;
   for (int byte = 0; byte < 256; ++byte) bytes += static_cast<char>(byte);
   CHECK(fill_template(template_of_file(bytes), 1) == bytes);
   CHECK(template_of_file("\x81\xa2id\xa9") == "{0x81}{0xa2}id{0xa9}");
   CHECK(template_of_file("\xEF\xBB\xBF{}\r\n") == "{}\r\n");
-  CHECK(template_of_file("{\"a\": \"\xE9\"}") == "{\"a\": \"\xC3\xA9\"}");
+  CHECK(template_of_file("{\"a\": \"\xE9\"}") == "{\"a\": \"{0xe9}\"}");
+  CHECK(template_of_file(std::string("\xFF\xFE{\0}\0", 6)) == "{}");
+  CHECK(template_of_file(std::string("{\0}\0", 4)) == "{{0x00}}{0x00}");
   CHECK(fill_template("{0x} {0xzz} {0x41", 1) == "{0x} {0xzz} {0x41");
 }
 

@@ -3,6 +3,8 @@
 #include <cctype>
 #include <sstream>
 
+#include "io/text/percent_coding.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -24,7 +26,7 @@ std::string valid_url_part(std::string_view part) {
   for (std::size_t at = 0; at < part.size(); ++at) {
     const bool is_escape = part[at] == '%' && percent_decoded(part.substr(at, 3)) != part.substr(at, 3);
     const bool is_allowed = std::string_view("!$&'()*+,;=:").find(part[at]) != std::string_view::npos;
-    valid += is_escape || is_allowed ? std::string(1, part[at]) : as_url_part(part.substr(at, 1));
+    valid += is_escape || is_allowed ? std::string(1, part[at]) : percent_encoded(part.substr(at, 1));
   }
   return valid;
 }
@@ -38,20 +40,6 @@ std::string valid_login(std::string_view login) {
 }
 
 }  // namespace
-
-std::string as_url_part(std::string_view text) {
-  constexpr std::string_view kHexDigits = "0123456789ABCDEF", kPlainSigns = "-._~";
-  std::string escaped;
-  for (const char each : text) {
-    const auto code = static_cast<unsigned char>(each);
-    if (std::isalnum(code) != 0 || kPlainSigns.find(each) != std::string_view::npos) {
-      escaped += each;
-    } else {
-      escaped += {'%', kHexDigits[code >> 4U], kHexDigits[code & 15U]};
-    }
-  }
-  return escaped;
-}
 
 DatabaseAddress::DatabaseAddress(std::string_view text) : is_jdbc(text.starts_with("jdbc:")) {
   if (is_jdbc) text.remove_prefix(text.find(':') + 1);
@@ -83,7 +71,7 @@ DatabaseAddress::DatabaseAddress(std::string_view text) : is_jdbc(text.starts_wi
 std::string DatabaseAddress::text() const {
   return scheme + "://" + valid_login(login) +
          (host.find(':') == std::string::npos ? host : "[" + host + "]") +
-         (port ? ":" + std::to_string(*port) : "") + "/" + as_url_part(name) + query;
+         (port ? ":" + std::to_string(*port) : "") + "/" + percent_encoded(name) + query;
 }
 
 }  // namespace ackboard::trial

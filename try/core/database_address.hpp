@@ -25,7 +25,4 @@ struct DatabaseAddress {
   std::string login, query;                       // as given: "user:password@" and "?name=value"
 };
 
-// Escapes every sign that has a meaning in a URL.
-std::string as_url_part(std::string_view text);
-
 }  // namespace ackboard::trial

@@ -4,6 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "io/text/encoding.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -12,14 +14,6 @@ std::optional<unsigned> hex_number_at(std::string_view text, std::size_t at, std
   unsigned number = 0;
   const char* const end = &text[at] + digits;
   return std::from_chars(&text[at], end, number, 16).ptr == end ? std::optional(number) : std::nullopt;
-}
-
-std::string utf8_of_code(unsigned code) {
-  const auto byte = [](unsigned bits) { return static_cast<char>(bits); };
-  if (code < 0x80U) return {byte(code)};
-  const char last = byte(0x80U | (code & 0x3FU));
-  if (code < 0x800U) return {byte(0xC0U | (code >> 6U)), last};
-  return {byte(0xE0U | (code >> 12U)), byte(0x80U | ((code >> 6U) & 0x3FU)), last};
 }
 
 // The bytes for which the escape at this offset stands, and its size. The size is 0 if there is no escape.
@@ -31,8 +25,10 @@ std::pair<std::string, std::size_t> decoded_escape(std::string_view text, std::s
   const std::string_view escape = text.substr(at, 2);
   if (escape == "\\n" || escape == "\\r" || escape == "\\t") return {" ", 2};
   const auto code = escape == "\\u" ? hex_number_at(text, at + 2, 4) : std::nullopt;
-  if (code) return {utf8_of_code(*code), 6};
-  return {};
+  if (!code) return {};
+  std::string character;
+  append_utf8(character, *code);
+  return {character, 6};
 }
 
 class WordSplitter {

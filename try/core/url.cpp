@@ -4,23 +4,9 @@
 #include <cctype>
 #include <cstdlib>
 
-namespace ackboard::trial {
+#include "io/text/percent_coding.hpp"
 
-std::string percent_decoded(std::string_view text) {
-  const auto is_hex = [&](std::size_t at) {
-    return at < text.size() && std::isxdigit(static_cast<unsigned char>(text[at])) != 0;
-  };
-  std::string plain;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '%' && is_hex(i + 1) && is_hex(i + 2)) {
-      plain += static_cast<char>(std::strtol(std::string(text.substr(i + 1, 2)).c_str(), nullptr, 16));
-      i += 2;
-    } else {
-      plain += text[i];
-    }
-  }
-  return plain;
-}
+namespace ackboard::trial {
 
 std::string Url::user() const {
   return percent_decoded(credentials.substr(0, std::min(credentials.find(':'), credentials.rfind('@'))));

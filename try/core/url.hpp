@@ -18,8 +18,6 @@ struct Url {
   std::optional<int> port;
 };
 
-std::string percent_decoded(std::string_view text);
-
 // "user:password" from the text that follows a URL's "://". Empty if the URL has no login.
 std::string_view leading_login(std::string_view text);
 

@@ -9,6 +9,7 @@
 #include <filesystem>
 
 #include "io/files/whole_file.hpp"
+#include "io/text/percent_coding.hpp"
 #include "try/core/copy_paths.hpp"
 #include "try/core/guess/names.hpp"
 #include "try/core/url.hpp"
@@ -120,17 +121,7 @@ class Archive {
 
   // Without "#" and ":", no text can become a command in the log of a CI job.
   static std::string word_for(const std::string& text) {
-    constexpr std::string_view kHexDigits = "0123456789ABCDEF";
-    std::string escaped = "'";
-    for (const char each : text) {
-      const auto code = static_cast<unsigned char>(each);
-      if (code > ' ' && code <= '~' && each != '%' && each != '#' && each != ':') {
-        escaped += each;
-      } else {
-        escaped += {'%', kHexDigits[code >> 4U], kHexDigits[code & 15U]};
-      }
-    }
-    return escaped + ' ';
+    return "'" + percent_encoded(text, R"(!"$&'()*+,-./;<=>?@[\]^_`{|}~)") + ' ';
   }
 
   std::string_view word() {

@@ -6,6 +6,7 @@
 
 #include "io/document/document.hpp"
 #include "io/text/decimal_text.hpp"
+#include "io/text/percent_coding.hpp"
 #include "io/text/spelling.hpp"
 #include "try/core/url.hpp"
 

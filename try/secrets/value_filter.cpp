@@ -6,6 +6,7 @@
 #include <boost/algorithm/string.hpp>
 #include <filesystem>
 
+#include "io/text/percent_coding.hpp"
 #include "try/core/url.hpp"
 #include "try/core/values.hpp"
 #include "try/process/environment.hpp"

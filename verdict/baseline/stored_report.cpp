@@ -51,8 +51,11 @@ Baseline read_stored_report(const std::string& file) {
   const std::string name = "the baseline " + in_quotes(file);
   const std::optional<std::string> text = read_whole_file(file);
   if (!text) return {file, {}, name + " cannot be read"};
+  const std::string decoded = as_utf8(*text);
+  if (const std::optional<Problem> problem = encoding_problem(decoded, file))
+    return {file, {}, name + ", " + place_text(problem->place) + ": " + problem->message};
   Baseline baseline{file, {}, {}};
-  baseline.report = parsed_json(strict_json(as_utf8(*text)), true);
+  baseline.report = parsed_json(strict_json(decoded), true);
   const Json& report = baseline.report;
   if (!has_text(report, "engine")) {
     baseline.fault = name + " is not a JSON report of Ackboard";
@@ -68,7 +71,8 @@ Baseline read_baseline(const std::string& file, std::string_view command) {
   const Json& report = baseline.report;
   const std::string wanted = "`ackboard " + std::string(command) + "`";
   if (!baseline.fault.empty()) {
-    baseline.fault += "; write one with --report json=FILE";
+    // An error of encoding is a whole sentence, which has its own remedy.
+    if (!baseline.fault.ends_with('.')) baseline.fault += "; write one with --report json=FILE";
   } else if (!is_report(report)) {
     baseline.fault =
         in_quotes(file) + " is not a JSON report of " + wanted + "; write one with --report json=FILE";

@@ -3,9 +3,10 @@ find_package(Boost CONFIG REQUIRED)
 find_package(OpenSSL REQUIRED COMPONENTS Crypto)
 # These few files replace the library of `io`, which would bring the whole engine.
 set(shared try/core/limits.cpp io/text/layout.cpp io/text/unit_text.cpp io/text/unit_table.cpp io/text/decimal_text.cpp
-           io/text/say.cpp io/text/quoted_text.cpp io/text/spelling.cpp)
+           io/text/say.cpp io/text/quoted_text.cpp io/text/spelling.cpp io/text/older_names.cpp io/text/percent_coding.cpp)
 list(TRANSFORM shared PREPEND "${PROJECT_SOURCE_DIR}/")
 ackboard_library(wire_harness SOURCES wire_harness.cpp ${shared} LINK ackboard_headers Boost::headers)
+target_include_directories(ackboard_wire_harness SYSTEM PRIVATE "${UTFCPP_INCLUDE_DIR}")
 # The mocks read response files, for which they need all of `io`.
 ackboard_library(wire_harness_with_io SOURCES wire_harness.cpp "${PROJECT_SOURCE_DIR}/try/core/limits.cpp"
                  LINK ackboard_io Boost::headers)

@@ -1,4 +1,5 @@
 // Reads a URL, such as the target of a request to the HTTP proxy.
+#include "io/text/percent_coding.hpp"
 #include "tests/fuzz/wire/wire_harness.hpp"
 #include "try/core/url.hpp"
 

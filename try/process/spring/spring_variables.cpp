@@ -2,6 +2,7 @@
 
 #include <boost/algorithm/string.hpp>
 
+#include "io/text/percent_coding.hpp"
 #include "try/core/database_address.hpp"
 #include "try/process/spring/properties.hpp"
 
@@ -300,7 +301,7 @@ class SpringRedirection {
     }
     set(prefix + url,
         scheme + "://" + proxy.host + ":" + std::to_string(proxy.port.value_or(0)) + "/" +
-            as_url_part(proxy.name) +
+            percent_encoded(proxy.name) +
             portable_query(old.substr(is_in_memory ? old.size() : std::min(old.size(), old.find('?'))) +
                            proxy.query));
     if (proxy.user.empty()) return;

@@ -3,6 +3,7 @@
 #include <boost/algorithm/string.hpp>
 #include <charconv>
 
+#include "io/text/percent_coding.hpp"
 #include "try/process/env_files.hpp"
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/sql_text.hpp"

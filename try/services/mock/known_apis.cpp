@@ -3,6 +3,7 @@
 #include <fnmatch.h>
 
 #include "io/files/embedded.hpp"
+#include "io/text/percent_coding.hpp"
 #include "try/core/contract.hpp"
 #include "try/core/url.hpp"
 #include "try/services/mock/graphql.hpp"

@@ -259,7 +259,8 @@ std::string read_responses(const std::string& given, ApiFile& api) {
   if (!text) return "cannot read the file " + file;
   if (text->size() > limits::kJsonOption.most)
     return LimitExceeded("the response file", limits::kJsonOption).what();
-  ParsedDocument document = parse_document(as_utf8(*text));
+  const std::optional<Problem> undecoded = encoding_problem(as_utf8(*text), is_inline ? "" : file);
+  ParsedDocument document = undecoded ? ParsedDocument{std::nullopt, {*undecoded}} : parse_document(*text);
   if (document.root && document.problems.empty()) document.problems = read_responses(*document.root, api);
   std::vector<std::string> errors;
   errors.reserve(document.problems.size());

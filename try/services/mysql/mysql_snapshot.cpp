@@ -2,6 +2,7 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
+#include "io/text/percent_coding.hpp"
 #include "try/services/mysql/mysql_login.hpp"
 
 namespace ackboard::trial::mysql {

@@ -5,6 +5,7 @@
 #include <array>
 #include <boost/algorithm/hex.hpp>
 
+#include "io/text/percent_coding.hpp"
 #include "try/services/scram.hpp"
 
 namespace ackboard::trial {

@@ -5,22 +5,16 @@
 #include <charconv>
 #include <sstream>
 
+#include "io/text/percent_coding.hpp"
 #include "try/core/limits.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 std::string url_decoded(std::string_view text) {
-  std::string decoded;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '%' && i + 2 < text.size()) {
-      decoded += static_cast<char>(std::strtol(std::string(text.substr(i + 1, 2)).c_str(), nullptr, 16));
-      i += 2;
-    } else {
-      decoded += text[i] == '+' ? ' ' : text[i];
-    }
-  }
-  return decoded;
+  std::string spaced(text);
+  std::ranges::replace(spaced, '+', ' ');
+  return percent_decoded(spaced);
 }
 
 // "items", "0" and "price" for "items[0][price]".

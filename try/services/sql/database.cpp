@@ -3,6 +3,7 @@
 #include <boost/algorithm/string.hpp>
 
 #include "io/text/nearest.hpp"
+#include "io/text/percent_coding.hpp"
 #include "io/text/shell_words.hpp"
 #include "try/core/net/address.hpp"
 #include "try/core/stand_in.hpp"
@@ -212,11 +213,11 @@ Url login_url(const DatabaseAddress& address, const TrialOptions& options) {
   const auto or_variable = [&](const std::string& value, const char* name) {
     return value.empty() ? given[name] : value;
   };
-  Url url("/" + as_url_part(address.name));
+  Url url("/" + percent_encoded(address.name));
   url.host = address.host;
   url.port = address.port;
-  url.credentials = as_url_part(or_variable(or_variable(address.user, kind.user_variable), "USER")) + ":" +
-                    as_url_part(or_variable(address.password, kind.password_variable)) + "@";
+  url.credentials = percent_encoded(or_variable(or_variable(address.user, kind.user_variable), "USER")) +
+                    ":" + percent_encoded(or_variable(address.password, kind.password_variable)) + "@";
   return url;
 }
 

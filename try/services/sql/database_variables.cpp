@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <sstream>
 
+#include "io/text/percent_coding.hpp"
 #include "try/process/env_files.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/sql/database.hpp"
@@ -169,8 +170,8 @@ std::string address_like(const std::string& value, const DatabaseAddress& addres
     result.scheme = model.scheme;
   result.is_jdbc = model.is_jdbc;
   if (result.is_jdbc && !std::exchange(result.login, "").empty())
-    result.query += (result.query.empty() ? "?user=" : "&user=") + as_url_part(result.user) +
-                    "&password=" + as_url_part(result.password);
+    result.query += (result.query.empty() ? "?user=" : "&user=") + percent_encoded(result.user) +
+                    "&password=" + percent_encoded(result.password);
   return result.text_as_given();
 }
 

@@ -21,7 +21,7 @@ struct SectionMarker {
 
 // Reads "-- +goose Down", "-- migrate:down", "# --- !Downs", "-- //@UNDO" and "-- Down Migration".
 SectionMarker section_marker_in(const std::string& line) {
-  const std::size_t start = line.find_first_not_of("-#/= \t\xEF\xBB\xBF");
+  const std::size_t start = line.find_first_not_of("-#/= \t");
   if (start == std::string::npos || std::min(line.find("--"), line.find('#')) > start) return {};
   const std::string text =
       boost::trim_right_copy_if(lower_case(line.substr(start)), boost::is_any_of("-= \t\r"));

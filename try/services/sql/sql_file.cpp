@@ -31,13 +31,6 @@ std::string with_includes_from(const std::filesystem::path& folder, const std::s
   return result;
 }
 
-// Other bytes stay, because a dump can set its own encoding, and can have binary values.
-std::string sql_of_bytes(const std::string& bytes) {
-  if (bytes.starts_with("\xEF\xBB\xBF")) return bytes.substr(3);
-  const bool is_wide = bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF") || bytes.find('\0') < 2;
-  return is_wide ? as_utf8(bytes) : bytes;
-}
-
 // Such a dump would fill a database of its own, which may be the original.
 bool is_dump_with_create(const std::string& sql) {
   return boost::contains(sql, "\n\\connect ") && boost::contains(sql, " WITH TEMPLATE = template0 ");
@@ -53,7 +46,8 @@ SqlFile::SqlFile(std::string path, SqlDialect dialect)
   if (!is_there(path_in_view(path_))) error_ = "does not exist";
   if (std::filesystem::is_directory(path_, missing)) error_ = "has no .sql files, or cannot be read";
   if (error_.empty()) {
-    static_cast<ForwardSql&>(*this) = without_down_sections(sql_of_bytes(bytes_), dialect);
+    // Bytes that are not UTF-8 are no error, because a dump can set its own encoding.
+    static_cast<ForwardSql&>(*this) = without_down_sections(as_utf8(bytes_), dialect);
     if (is_dump_with_create(sql))
       error_ =
           "creates a database of its own, which the trial does not use. Run pg_dump without --create (-C)";

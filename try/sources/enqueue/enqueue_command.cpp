@@ -9,6 +9,7 @@
 #include <cstring>
 #include <nlohmann/json.hpp>
 
+#include "io/text/shell_words.hpp"
 #include "try/live/command_watch.hpp"
 #include "try/sources/enqueue/queue_libraries.hpp"
 

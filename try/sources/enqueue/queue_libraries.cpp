@@ -2,6 +2,7 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
+#include "io/text/shell_words.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/proxy/temporary_redis.hpp"
@@ -59,10 +60,6 @@ QueueLibrary library_for(const QueueEntry& entry, const QueueWatch& watch, const
               kPostgres.client_command(database_of(options)) +
               " -v queue=" + shell_word(row.at(entry.library->queue.front())),
           is_bullmq};
-}
-
-std::string shell_word(const std::string& text) {
-  return "'" + boost::replace_all_copy(text, "'", "'\\''") + "'";
 }
 
 }  // namespace ackboard::trial

@@ -22,7 +22,4 @@ struct QueueLibrary {
 // The library of the queue that has this entry.
 QueueLibrary library_for(const QueueEntry& entry, const QueueWatch& watch, const TrialOptions& options);
 
-// The text as one word of a shell command.
-std::string shell_word(const std::string& text);
-
 }  // namespace ackboard::trial

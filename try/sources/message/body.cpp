@@ -8,18 +8,6 @@
 #include "try/sources/message/payload_format.hpp"
 
 namespace ackboard::trial {
-namespace {
-
-// Almost any bytes are valid Windows-1252, so a conversion counts only if it yields JSON or XML, or if the
-// file has a byte order mark.
-bool is_converted_text(const std::string& bytes, const std::string& text) {
-  const std::size_t start = text.find_first_not_of(" \t\r\n");
-  const bool is_document = start != text.npos && std::string_view("{[<").find(text[start]) != text.npos;
-  return !is_binary(text) && (is_document || bytes.ends_with(text) || bytes.starts_with("\xFF\xFE") ||
-                              bytes.starts_with("\xFE\xFF"));
-}
-
-}  // namespace
 
 bool is_binary(std::string_view bytes) {
   const auto is_control_byte = [](unsigned char each) {
@@ -29,7 +17,7 @@ bool is_binary(std::string_view bytes) {
 }
 
 std::string template_of_file(const std::string& bytes) {
-  if (std::string text = as_utf8(bytes); is_converted_text(bytes, text)) return text;
+  if (std::string text = as_utf8(bytes); !is_binary(text)) return text;
   std::string escaped;
   for (const char byte : bytes) {
     const bool is_plain = byte >= ' ' && byte <= '~';

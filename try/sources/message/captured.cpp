@@ -5,6 +5,7 @@
 #include <cctype>
 
 #include "io/text/nearest.hpp"
+#include "io/text/percent_coding.hpp"
 #include "io/text/quoted_text.hpp"
 #include "try/core/database_address.hpp"
 #include "try/sources/message/body.hpp"
@@ -276,7 +277,8 @@ std::string text_template(const std::string& text, const PathValues& templates, 
     if (!templates.contains(field.name) || field.offset < copied) continue;
     std::string value = templates.at(field.name);
     if (payload_format(text) == PayloadFormat::form)
-      value = boost::replace_all_copy(boost::replace_all_copy(as_url_part(value), "%7B", "{"), "%7D", "}");
+      value =
+          boost::replace_all_copy(boost::replace_all_copy(percent_encoded(value), "%7B", "{"), "%7D", "}");
     result += ids.replaced_in(with_literal_braces(text.substr(copied, field.offset - copied))) + value;
     copied = field.offset + field.size;
   }

@@ -3,6 +3,7 @@
 #include <boost/algorithm/string.hpp>
 
 #include "io/document/document.hpp"
+#include "io/text/percent_coding.hpp"
 #include "try/core/url.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/sources/message/body.hpp"

@@ -1,29 +1,11 @@
 #include "try/sources/rabbitmq/broker_address.hpp"
 
-#include <cctype>
 #include <cstdlib>
 
+#include "io/text/percent_coding.hpp"
 #include "try/core/url.hpp"
 
 namespace ackboard::trial {
-namespace {
-
-std::string escaped(std::string_view text) {
-  constexpr std::string_view kHexDigits = "0123456789ABCDEF";
-  std::string url;
-  for (const char character : text) {
-    const auto code = static_cast<unsigned char>(character);
-    const bool is_plain = std::isalnum(code) != 0 || character == '-' || character == '_' || character == '.';
-    if (is_plain) {
-      url += character;
-    } else {
-      url += {'%', kHexDigits[code >> 4U], kHexDigits[code & 15U]};
-    }
-  }
-  return url;
-}
-
-}  // namespace
 
 std::optional<BrokerAddress> read_broker_address(std::string_view text) {
   const Url url(text);
@@ -43,8 +25,8 @@ std::optional<BrokerAddress> read_broker_address(std::string_view text) {
 }
 
 std::string url_through(const BrokerAddress& broker, std::uint16_t port) {
-  return "amqp://" + escaped(broker.user) + ":" + escaped(broker.password) +
-         "@127.0.0.1:" + std::to_string(port) + "/" + escaped(broker.virtual_host) + broker.query;
+  return "amqp://" + percent_encoded(broker.user) + ":" + percent_encoded(broker.password) +
+         "@127.0.0.1:" + std::to_string(port) + "/" + percent_encoded(broker.virtual_host) + broker.query;
 }
 
 std::string broker_address_error(std::string_view url) {
