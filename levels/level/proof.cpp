@@ -94,7 +94,12 @@ class Prover {
 
   void untouched_misses() {
     const bool met = run(level_.untouched.board, level_.seed).met;
-    claim("the untouched board misses a goal", met ? "It meets all goals." : "");
+    if (level_.untouched.expect_miss)
+      return claim("the untouched board misses a goal", met ? "It meets all goals." : "");
+    claim("the untouched board meets the goals, and one more fault breaks it",
+          !met                                         ? "It misses a goal."
+          : holds_under_faults(level_.untouched.board) ? "No single fault breaks it."
+                                                       : "");
   }
 
   // Else a player who changed something could not take it back.

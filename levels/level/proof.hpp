@@ -1,6 +1,7 @@
 // What makes a level a good one, proved by running it: `ackboard levels check`.
 //
-// - the untouched board misses a goal, and what it has can be chosen again
+// - the untouched board misses a goal, or one more fault breaks it if its variant says "expect": "pass"
+// - what the untouched board has can be chosen again
 // - the right answer to the prediction is among its choices
 // - the solution and the answers change only what may be changed
 // - the solution meets all goals on 100 seeds (once if its run draws nothing), and wins three stars

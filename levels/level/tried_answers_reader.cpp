@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "io/document/node_edit.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/text/nearest.hpp"
@@ -111,9 +112,10 @@ class VariantCheck {
       : document_(document), variants_(document.find("variants")), level_(level) {}
 
   void find_untouched_and_solution() const {
-    need(kUntouched, true);
-    need(kSolution, false);
     const Node* untouched = find(kUntouched);
+    // A level can start with a board that only an added fault breaks, if it says so.
+    need(kUntouched, untouched == nullptr || text_at(*untouched, "expect") != "pass");
+    need(kSolution, false);
     if (untouched == nullptr) return;
     const Spot spot = variants_->at(*member(kUntouched));
     for (const Member& each : untouched->members) {

@@ -32,7 +32,7 @@ TEST_CASE("begin and commit wrap the work, whatever was replaced between the cli
   Driver driver;
   driver.open_to_build("charged-once");
   for (const char* card : {"add begin", "add commit"}) driver.click(card);
-  CHECK(step_names(driver.player.session) == "begin effect record commit ack");
+  CHECK(step_names(driver.player.session) == "begin record effect commit ack");
   driver.open_to_build("opening-day");
   for (const char* card : {"add begin", "add record", "add call · business_id", "add commit"})
     driver.click(card);

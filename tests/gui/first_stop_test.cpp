@@ -106,7 +106,7 @@ TEST_CASE("a win has the customers, arriving stars and the lesson, in few words"
 
 TEST_CASE("a double click on the main button is one action", "[player][stage]") {
   Driver driver;
-  driver.open_to_build("charged-once");
+  driver.open_to_build("delivered-twice");
   driver.run_to_verdict();
   driver.click("next");
   driver.click_at(ImGui::GetIO().MousePos);

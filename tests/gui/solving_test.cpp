@@ -61,6 +61,11 @@ TEST_CASE("a level is won by the keyboard alone", "[player][stage]") {
   if (driver.player.stage.act() == Act::guess) driver.press_by_keyboard("No idea");
   driver.key(Key::end);  // begins the run
   driver.key(Key::end);
+  driver.wait_for_search();
+  CHECK(driver.player.levels.stars().count() == 1);
+  driver.key(Key::space);  // plays the crash that costs the second star
+  driver.key(Key::end);
+  CHECK_FALSE(driver.player.stage.run().playback.report().met);
   driver.key(Key::space);  // mend it
   REQUIRE(driver.player.stage.act() == Act::build);
   const Level& level = *driver.player.levels.level();

@@ -37,6 +37,10 @@ TEST_CASE("a level that is won as it is found is no level") {
   const std::string text = sound_level_with(kFoundHandler, "\"handler\": \"id_check\"",
                                             sound_level_with(kFoundLease, kLongerLease));
   CHECK(has(failed(text), "the untouched board misses a goal: It meets all goals."));
+  const std::string declared =
+      sound_level_with(R"("untouched": {"expect": "miss"})", R"("untouched": {"expect": "pass"})", text);
+  CHECK(has(failed(declared),
+            "the untouched board meets the goals, and one more fault breaks it: No single fault breaks it."));
 }
 
 TEST_CASE("a value that cannot be chosen again is found") {

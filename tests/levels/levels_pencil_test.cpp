@@ -25,8 +25,9 @@ TEST_CASE("delivered-twice: one lost answer, one payment that comes again, one c
 
 TEST_CASE("charged-once: a note behind the money comes too late, and costs time even where it is erased") {
   const LevelRuns count("charged-once");
-  CHECK(count.count(kUntouched, "record_peak") == 8);
-  CHECK(count.count(kUntouched, "duplicates") == 2);
+  CHECK(count.count("written-down-last", "record_peak") == 8);
+  CHECK(count.count("written-down-last", "duplicates") == 2);
+  CHECK(count.count(kUntouched, "duplicates") == 0);
   CHECK(count.count("money-first", "duplicates") == 0);
   CHECK(seconds(count.count("money-first", "completion_time")) == 10);
   CHECK(count.count(kSolution, "effects") == 8);

@@ -127,7 +127,7 @@ const play = (address, options, look) =>
 
 // `press`: click, tap or press.
 async function solve(player, press) {
-  for (const step of ['effect', 'record', 'ack']) {
+  for (const step of ['record', 'effect', 'ack']) {
     await player[press]('step 1 ' + step);
     if (press === 'press') await player.page.keyboard.press('Delete');
     else await player[press]('remove 1');
@@ -294,7 +294,7 @@ test('Share copies a link to the board as it is, and the link opens it', () =>
     await page.goto(link);
     await player.ready();
     const names = (await player.widgets()).map(each => each.name);
-    assert.ok(names.includes('step 2 record') && !names.includes('step 3 ack'), names.join(', '));
+    assert.ok(names.includes('step 1 record') && !names.includes('step 3 ack'), names.join(', '));
   }));
 
 test('Share makes a link to any board, even where the browser refuses to copy', () =>
@@ -325,12 +325,12 @@ test('a shop is built from the empty board, broken and fixed, and its link opens
   await play('?level=1', {permissions: ['clipboard-read', 'clipboard-write']}, async (player, page) => {
     const click = async (...names) => { for (const name of names) await player.click(name); };
     await click('Menu', 'Sandbox', 'Empty board');
-    for (const kind of ['users', 'broker', 'worker', 'database', 'payment_provider', 'service']) await click('add part', 'add part ' + kind);
+    for (const kind of ['producer', 'broker', 'worker', 'database', 'payment_provider', 'service']) await click('add part', 'add part ' + kind);
     await click('part service');
     await player.type('part name', 'mail');
     await click('close drawer');
     for (const part of ['database', 'payment_provider', 'mail']) await player.drag('part worker', 'part ' + part);
-    await player.drag('part users', 'part broker');
+    await player.drag('part producer', 'part broker');
     await player.drag('part broker', 'part worker');
     await click('Try every fault', 'load break 1', 'part worker', 'tab settings');
     await player.type('worker requeue_after', '2 s');
@@ -347,7 +347,7 @@ test('a shop is built from the empty board, broken and fixed, and its link opens
     assert.equal(searched.status, 0);
     await player.reads(new RegExp(`all\\s+${JSON.parse(searched.stdout).variants[0].depths[1].schedules}\\b`));
   });
-  assert.deepEqual(Object.keys(JSON.parse(saved).board), ['users', 'broker', 'worker', 'database', 'payment_provider', 'mail']);
+  assert.deepEqual(Object.keys(JSON.parse(saved).board), ['producer', 'broker', 'worker', 'database', 'payment_provider', 'mail']);
   await play(new URL(link).hash, {}, async player => {
     await player.reads(/mail/i);
     assert.equal(await save(player), saved);
