@@ -105,21 +105,21 @@ TEST_CASE("a missed time goal gets the change that it needs, and no deduplicatio
   const Variant slow = with_settings(board_in("tests/data/pull-request/events.json"),
                                      {{"board.loader.handling_time", "50 ms"}})
                            .value();
-  CHECK(settings_of(fix_for_run(slow, 1, {}).value()) == Settings{{"board.loader.workers", "2"}});
+  CHECK(settings_of(fix_for_run(slow, 1, {}).value()) == Settings{{"board.loader.concurrency", "2"}});
 }
 
 TEST_CASE("two slow workers in a row both get more threads, and no machine", "[slow]") {
   const Settings settings =
       settings_of(fix_for_run(board_in("tests/data/slow/two-in-a-row.json"), 1, {}).value());
   CHECK(settings.size() == 2);
-  for (const auto& [path, value] : settings) CHECK(path.ends_with(".workers"));
+  for (const auto& [path, value] : settings) CHECK(path.ends_with(".concurrency"));
 }
 
 TEST_CASE("advice that costs money says how much", "[slow]") {
   // One virtual processor runs at most 50 workers.
   const Variant full =
       with_settings(board_in("tests/data/slow/idle-threads.json"), {{"board.app.jobs", "200"},
-                                                                    {"board.worker.workers", "50"},
+                                                                    {"board.worker.concurrency", "50"},
                                                                     {"board.worker.prefetch", "50"},
                                                                     {"goals.completion_time", "< 600 ms"}})
           .value();
