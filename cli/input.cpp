@@ -13,7 +13,6 @@
 #include <utility>
 
 #include "io/document/try_settings.hpp"
-#include "io/scenario/cdk_names.hpp"
 #include "io/text/encoding.hpp"
 #include "levels/level/level.hpp"
 #include "report/json/problems_json.hpp"
@@ -55,8 +54,11 @@ std::string_view quotable_text(std::string_view text) { return may_have_try_memb
 
 Input read_input(const std::string& file, Console& console) {
   Input input = read_bytes(file, console);
-  if (input.text) input.text = as_utf8(*input.text);
-  return input;
+  if (!input.text) return input;
+  input.text = as_utf8(*input.text);
+  const std::optional<Problem> problem = encoding_problem(*input.text, file);
+  if (!problem) return input;
+  return {input.name, {}, place_text(problem->place) + ": " + problem->message, problem};
 }
 
 Input read_bytes(const std::string& file, Console& console) {
@@ -85,8 +87,7 @@ Input read_bytes(const std::string& file, Console& console) {
   return input;
 }
 
-ScenarioFile read_scenario_file(const std::string& given, const ReadOptions& options, Console& console) {
-  const std::string file = renamed_cdk_file(given);
+ScenarioFile read_scenario_file(const std::string& file, const ReadOptions& options, Console& console) {
   Input input = read_input(file, console);
   if (input.text) {
     ScenarioFile read = scenario_of_text(file, std::move(*input.text), options);

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "io/document/node_edit.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/text/nearest.hpp"
@@ -50,7 +51,7 @@ std::vector<Star> read_stars(const Spot& list) {
 
 bool expects_miss(const Node& variant) {
   const Node* expect = variant.find("expect");
-  return expect != nullptr && expect->text == "miss";
+  return expect != nullptr && expect->text == "fail";
 }
 
 // A fault is read as one of the whole board's would be, after the level's own.
@@ -98,8 +99,8 @@ TriedAnswer read_answer(const std::string& name, const Spot& document, const Spo
         "Expected \"misses\", the goals of a wrong answer, or \"loses\", the stars of one that meets the "
         "goals.");
   } else if (variant != nullptr && expects_miss(*variant) != misses.has_value()) {
-    spot.complain(misses ? "A wrong answer needs \"expect\": \"miss\" in its variant."
-                         : "This answer meets the goals, but its variant has \"expect\": \"miss\".");
+    spot.complain(misses ? "A wrong answer needs \"expect\": \"fail\" in its variant."
+                         : "This answer meets the goals, but its variant has \"expect\": \"fail\".");
   }
   return answer;
 }
@@ -111,9 +112,10 @@ class VariantCheck {
       : document_(document), variants_(document.find("variants")), level_(level) {}
 
   void find_untouched_and_solution() const {
-    need(kUntouched, true);
-    need(kSolution, false);
     const Node* untouched = find(kUntouched);
+    // A level can start with a board that only an added fault breaks, if it says so.
+    need(kUntouched, untouched == nullptr || text_at(*untouched, "expect") != "pass");
+    need(kSolution, false);
     if (untouched == nullptr) return;
     const Spot spot = variants_->at(*member(kUntouched));
     for (const Member& each : untouched->members) {
@@ -157,7 +159,7 @@ class VariantCheck {
       level_.complain("A level needs a variant named " + in_quotes(name) + '.');
     } else if (expects_miss(*variant) != misses) {
       variants_->at(*member(name))
-          .complain(misses ? "The untouched board has to miss; expected \"expect\": \"miss\"."
+          .complain(misses ? "The untouched board has to miss; expected \"expect\": \"fail\"."
                            : "The solution has to meet the goals.");
     }
   }
