@@ -71,7 +71,8 @@ bool contains_date(std::string_view text, Phrase words) {
       words, [&](const TextWord& each) { return has_shape(text.substr(each.start), kDateShape); });
 }
 
-// The label has no digit, which would look like an ID.
+// A shard labels its masks, as in ***b*, so that `merge` can tell different texts apart. The label has no
+// digit, which would look like an ID.
 std::string mask_with_label(std::string_view text, OlderTexts::Labels& labels) {
   constexpr std::size_t kLetters = 26;
   std::string letters;

@@ -92,6 +92,8 @@ std::size_t count_among(const std::set<Moment>& points, const std::map<Moment, M
 }
 
 // Only a race shows all that the other payment does to the memory, so a trial runs those that it can afford.
+// A step at which the lockstep run did not hold both payments, as under a shared row lock, always keeps its
+// pause. The others keep theirs unless there are too many; "Not tested" then counts them.
 void keep_pauses_for_memory(const LockstepCover& cover, std::map<Moment, Moment>& left_out) {
   constexpr std::size_t kAffordablePauses = 20;
   for (const Moment& moment : cover.out_of_step) left_out.erase(moment);
@@ -106,6 +108,8 @@ std::map<Moment, Moment> equivalent_pauses(const Choices& choices, const FaultKi
                                            const std::string& order) {
   const History& history = choices.history;
   const bool has_shared_memory = shares_memory(choices, kind);
+  // In one process, only `race` has a lockstep run to stand for its pauses, and not if a request such as a
+  // mail names no payment. Every other fault in one process keeps all of its pauses.
   if (!choices.options.setting("exhaustive").empty() || may_miss_writes(history) ||
       (has_shared_memory && !(kind.action == FaultAction::race && has_lockstep(choices))))
     return {};
