@@ -112,7 +112,7 @@ class RunComparison {
                       habit,
                       own,
                       facts_at(others, place),
-                      tally_of(own, measures, run_.is_next_day),
+                      tally_of(dated_as(facts_at(others, place), own), measures, run_.is_next_day),
                       tally_of(facts_at(others, place), measures, false)};
       Deviations all = compare(subject);
       for (const WrongTime& each : wrong_times(subject, owners)) add_wrong_time(all, each, measures);
@@ -211,6 +211,24 @@ class RunComparison {
         return pattern.column();
     }
     return "";
+  }
+
+  // A tally counts a date by its distance from the present, and the reference may have run on another day.
+  static std::vector<Fact> dated_as(const std::vector<Fact>& reference, std::vector<Fact> facts) {
+    std::map<std::pair<std::string, std::string>, double> days;
+    for (const Fact& fact : reference) {
+      for (const auto& [name, column] : fact.columns) {
+        if (column.after && column.after->days) days[{name, column.after->written}] = *column.after->days;
+      }
+    }
+    for (Fact& fact : facts) {
+      for (auto& [name, column] : fact.columns) {
+        if (!column.after || !column.after->days || column.after->is_present) continue;
+        if (const auto same = days.find({name, column.after->written}); same != days.end())
+          column.after->days = same->second;
+      }
+    }
+    return facts;
   }
 
   // One reference run cannot show which of its own values are generated.
