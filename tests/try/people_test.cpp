@@ -291,8 +291,7 @@ TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq
   SECTION("it is wrong without any fault") {
     options.command = {python_with_pika(), guest_program("worker.py"), "charge_twice"};
     const TrialAnswer answer = run_trial(options);
-    CHECK(answer.end == TrialEnd::guest_failed);
-    CHECK(answer.trouble == "even without a fault, payment 1 was charged twice (expected once)");
+    CHECK(verdict_line(answer) == "FAIL: even without a fault, payment 1 was charged twice.");
   }
   SECTION("somebody's message lies in its queue, and stays there") {
     REQUIRE(

@@ -116,8 +116,8 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
   SECTION("acknowledges and publishes only with the commit of its transaction") {
     CHECK(trial_with("ack_in_transaction", "kill after the acknowledgment of job 1").rows.at(0).outcome ==
           Outcome::holds);
-    CHECK(
-        trial_with("never_commits", "").trouble.ends_with("in an AMQP transaction that it never committed"));
+    const TrialAnswer lost = trial_with("never_commits", "");
+    CHECK(lost.wrong_effects.at("message").ends_with("in an AMQP transaction that it never committed"));
   }
   SECTION("charges twice for a publisher's duplicate, which may be larger than a frame") {
     options.settings["payload"] = R"({"order_id": "{id}", "note": ")" + std::string(140'000, 'x') + "\"}";

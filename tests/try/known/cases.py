@@ -242,7 +242,7 @@ CASES = {
     **pair("two_tables", (*REDELIVERY, "--contract", "{}", "--", "python3", "bookings.py", "two_tables"),
            says=("twice",)),
     "two_listeners": Case(LISTENERS, PASS),
-    "two_listeners:bug": Case(LISTENERS, ("error",), says=("even without a fault, your consumer sent the same mail",)),
+    "two_listeners:bug": Case(LISTENERS, FAIL, says=("even without a fault, your consumer sent the same mail",)),
     # Faults that each source and service must have.
     **pair("unnamed_record", announcer("kafka", "--kafka"), says=("a lost message",)),
     **pair("unnamed_publish", announcer("rabbitmq", "--queue"), says=("a lost message",)),

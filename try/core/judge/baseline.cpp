@@ -1,5 +1,7 @@
 // Learns from the fault-free runs what every payment must do, and checks that those runs are right
 // themselves.
+#include "try/core/judge/baseline.hpp"
+
 #include <algorithm>
 
 #include "io/text/quoted_text.hpp"
@@ -45,6 +47,15 @@ bool is_left_to_contract(const History& history, const std::string& operation) {
 }
 
 // Different operations at one path are legal, such as transfers to two sellers. Identical ones are not.
+std::uint32_t most_copies(const Job& job, const std::string& operation) {
+  std::ptrdiff_t copies = 0;
+  if (const auto sent = job.charges.find(operation); sent != job.charges.end()) {
+    for (const Values& terms : sent->second)
+      copies = std::max(copies, std::ranges::count(sent->second, terms));
+  }
+  return static_cast<std::uint32_t>(copies);
+}
+
 std::string operation_error(const History& history, const std::string& operation, const Job& job) {
   if (is_left_to_contract(history, operation)) return "";
   const std::string start = job.name() + " was " + charge_verb(history, operation) + " ";
@@ -58,10 +69,7 @@ std::string operation_error(const History& history, const std::string& operation
            times_text(usual) +
            ". If your consumer sends that request while it starts, mark the end of its start with --ready";
   if (count != usual) return start + times_text(count) + " (expected " + times_text(usual) + ")" + advice;
-  std::uint32_t copies = 0;
-  for (const Values& terms : job.charges.at(operation))
-    copies =
-        std::max(copies, static_cast<std::uint32_t>(std::ranges::count(job.charges.at(operation), terms)));
+  const std::uint32_t copies = most_copies(job, operation);
   return copies > 1 ? start + times_text(copies) + " (expected once)" + advice : "";
 }
 
@@ -135,6 +143,27 @@ Baseline baseline_of(const TrialOptions& options, const History& history) {
   return baseline;
 }
 
+std::map<std::string, std::string> damage_without_fault(const History& history) {
+  std::map<std::string, std::string> damage = history.traits.certain_losses;
+  if (!history.baseline.standard) return damage;
+  for (const Job& job : history.fault_free().jobs) {
+    // Requests that name no payment can be counted for the wrong one.
+    for (const std::string& operation : history.baseline.operations) {
+      const std::uint32_t copies = most_copies(job, operation);
+      if (copies > 1 && history.traits.charges_name_jobs && is_payment_operation(operation) &&
+          !is_left_to_contract(history, operation))
+        damage.emplace(operation,
+                       job.name() + " was " + charge_verb(history, operation) + " " + times_text(copies));
+    }
+    if (job.uncommitted_messages > 0)
+      damage.emplace(
+          "message",
+          "a message for " + job.name() +
+              " is lost: your consumer published it in an AMQP transaction that it never committed");
+  }
+  return damage;
+}
+
 std::string baseline_error(const History& history) {
   const Baseline& baseline = history.baseline;
   for (const Job& job : history.fault_free().jobs) {
@@ -146,9 +175,6 @@ std::string baseline_error(const History& history) {
       const std::uint32_t count = times_of(effect, baseline, history.fault_free(), job);
       if (count != 1) return "even without a fault, " + effect_error(effect, count, job);
     }
-    if (job.uncommitted_messages > 0)
-      return "even without a fault, a message for " + job.name() +
-             " is lost: your consumer published it in an AMQP transaction that it never committed";
   }
   for (const Job& job : history.runs.at(history.fault_free_runs - 1).jobs) {
     for (const std::string& operation : baseline.operations) {

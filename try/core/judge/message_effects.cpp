@@ -5,6 +5,7 @@
 
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
+#include "try/core/cause_ids.hpp"
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/batch_messages.hpp"
 #include "try/core/compare/run_comparison.hpp"
@@ -14,6 +15,7 @@
 #include "try/core/guess/evidence_order.hpp"
 #include "try/core/guess/place_role.hpp"
 #include "try/core/guess/secret_columns.hpp"
+#include "try/core/judge/baseline.hpp"
 #include "try/core/judge/lost_clock.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/time_effects.hpp"
@@ -397,7 +399,7 @@ std::map<std::string, std::string> unstorable_values(const History& history) {
 }
 
 std::map<std::string, std::string> wrong_effects(const History& history) {
-  std::map<std::string, std::string> wrong = history.traits.certain_losses;
+  std::map<std::string, std::string> wrong = damage_without_fault(history);
   if (!history.baseline.standard) return wrong;
   for (const ContractEffect& effect : history.baseline.standard->contract.effects) {
     // An effect in a place that was not read is unknown, and not absent.
@@ -439,10 +441,7 @@ std::string early_job_loss(const History& history) {
 }
 
 std::string cause_of_wrong_effects(const History& history) {
-  if (history.traits.certain_losses.contains("job"))
-    return "The job is enqueued before its transaction commits, so a quick worker does not find the rows. "
-           "Enqueue "
-           "it after the commit, or write it to an outbox in the same transaction.";
+  if (history.traits.certain_losses.contains("job")) return std::string(kEarlyJobCause) + " " + kEarlyJobFix;
   if (!history.baseline.standard) return "";
   const Run& run = history.fault_free();
   const std::map<std::string, std::string> wrong = wrong_effects(history);

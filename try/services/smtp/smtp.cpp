@@ -131,7 +131,10 @@ class MailSink : public Service, private ServiceContext {
     const auto has_mail = [](const Job& job) { return job.mails > 0; };
     Contract contract;
     read_contract(options.setting("contract"), contract);
-    if (std::ranges::any_of(history.fault_free().jobs, has_mail)) return error_of_copies(contract);
+    if (std::ranges::any_of(history.fault_free().jobs, has_mail)) {
+      record_copies(contract);
+      return "";
+    }
     const auto expects_none = [](const ContractEffect& each) {
       return each.place.text() == "mail" && each.number == 0.0;
     };
@@ -145,18 +148,18 @@ class MailSink : public Service, private ServiceContext {
 
  private:
   // Mails that name no payment can be equal for all payments, and can be counted for the wrong one.
-  [[nodiscard]] std::string error_of_copies(const Contract& contract) const {
+  void record_copies(const Contract& contract) const {
     const auto is_mail = [](const ContractEffect& each) { return each.place.text() == "mail"; };
-    if (std::ranges::any_of(contract.effects, is_mail)) return "";
+    if (std::ranges::any_of(contract.effects, is_mail)) return;
     const std::vector<Job>& jobs = history.fault_free().jobs;
     const bool is_even =
         std::ranges::all_of(jobs, [&](const Job& job) { return job.mails == jobs.front().mails; });
     for (const auto& [content, copies] : first_mails_) {
       if (copies.count > (is_even ? copies.jobs.size() : jobs.size()))
-        return "even without a fault, your consumer sent the same mail more than once for one payment (" +
-               copies.fields + "). If that is right, list \"mail\" in the effects of your contract.";
+        traits.certain_losses["mail"] = "your consumer sent the same mail more than once for one payment (" +
+                                        copies.fields +
+                                        "; if that is right, list \"mail\" in the effects of your contract)";
     }
-    return "";
   }
 
   Task<bool> start_tls(SmtpWire& wire) {
