@@ -186,8 +186,7 @@ CommandAction declare_try(CLI::App& app) {
           ->check(CLI::Range(1, trial::kMostCopies))
           ->excludes("--all");
   add_shard_option(app, arguments->shard, arguments->shards, "trial");
-  app.get_option("--shard")->excludes(parallel)->excludes(fault)->excludes("--all")->excludes(
-      "--write-board");
+  app.get_option("--shard")->excludes(parallel)->excludes("--all")->excludes("--write-board");
   add("--review", arguments->review_file, "FILE",
       "Ask which differences are harmless, and save the options and the contract in FILE")
       ->check(not_empty("--review needs the name of a file"))

@@ -6,7 +6,6 @@ A known consumer is recorded without a contract, in the shortest of a few trials
 import argparse
 import json
 import shutil
-import string
 import subprocess
 import sys
 from pathlib import Path
@@ -14,18 +13,19 @@ from pathlib import Path
 import known_trials
 import trials
 from generated import deployment, model, population
-from known.cases import CASES
+from known_trials import CASES
 from servers import Site
 
 RECORDINGS = Path(__file__).resolve().parent / "recordings"
 SEED, FAMILIES, MEMBERS = 1, range(10), range(4)
 NAMES = [*(f"generated/{family}-{member}" for member in MEMBERS for family in FAMILIES),
+         *(f"mutants/{number}" for number in range(2000)),
          *("known/" + name for name in CASES)]
 
 
-def record_shard(series, site, words):
+def record_shard(series, site, words, fails_fast=True):
     """Returns the trial's result with the verdict of its shard, and the shard's file if the trial finished."""
-    result = series.trial(site, ["--shard", "1/1", *words])
+    result = series.trial(site, ["--shard", "1/1", *words], fails_fast=fails_fast)
     lines = (site.folder / "output.txt").read_text().splitlines(keepends=True)
     start = next((index for index, line in enumerate(lines) if line.startswith("ackboard try shard ")), None)
     if start is None:
@@ -62,21 +62,19 @@ def record_generated(series, script, name, site):
     return {**result, "is_right": bool(shard), "note": " + ".join(handler["mutations"])}
 
 
-def without_fault_option(words):
-    """A shard takes no --fault, so it skips the faults whose names start with another letter instead."""
-    if "--fault" not in words:
-        return words
-    at = words.index("--fault")
-    letters = {fault[0] for fault in words[at + 1].split(", then ")}
-    if words[at + 1].startswith("decline"):
-        letters |= {"f", "r"}  # It is skipped with "fail", and loses its duplicate with "republish".
-    if words[at + 1].startswith("long outage"):
-        letters |= {"f", "o"}  # It is skipped with "fail" and "outage".
-    return [*words[:at], "--skip", ",".join(sorted(set(string.ascii_lowercase) - letters)), *words[at + 2:]]
+def record_mutant(series, script, number, site):
+    handler = population.generate(SEED, number)
+    words = ["--quick", *deployment.deploy(handler, script, site, series.arguments.temporary)]
+    result, shard = record_shard(series, site, words, fails_fast=False)
+    if result["verdict"] == "fail":
+        keep(shard, f"mutants/{number}")
+    return {**result, "is_right": result["verdict"] == "fail", "note": " + ".join(handler["mutations"])}
 
 
 def ways_to_record(case):
     """The options of each attempt, the cheapest first."""
+    if "--quick" in case.words or "--fault" in case.words:
+        return [[]]
     jobs = [[]] if "--jobs" in case.words else [["--jobs", "1"], []]
     return [["--quick", *each] for each in jobs if case.is_quick] + jobs
 
@@ -85,9 +83,9 @@ def record_known(series, name, site):
     case, seconds, folders = CASES[name], 0, []
     for number, options in enumerate(ways_to_record(case), 1):
         with Site(series, site.folder / str(number)) as attempt:
-            words = [*options, *without_fault_option(known_trials.deploy(name, attempt))]
+            words = [*options, *known_trials.deploy(name, attempt, is_temporary=series.arguments.temporary)]
             for _ in range(case.trials):
-                result, shard = record_shard(series, attempt, words)
+                result, shard = record_shard(series, attempt, words, case.fails_fast)
                 seconds += result["seconds"]
         folders.append(str(attempt.folder))
         # Only a bug that the trial has missed can show in a longer one.
@@ -105,6 +103,7 @@ def record_known(series, name, site):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     trials.add_options(parser)
+    trials.add_temporary_option(parser)
     parser.add_argument("patterns", nargs="+", help="recordings, such as known/inbox:stock_twice or 'generated/*'")
     parser.add_argument("--keep-shards", action="store_true", help="do not convert them")
     arguments = parser.parse_intermixed_args()
@@ -114,6 +113,8 @@ def main():
 
         def record(name, site):
             kind, _, name = name.partition("/")
+            if kind == "mutants":
+                return record_mutant(series, script, int(name), site)
             return record_known(series, name, site) if kind == "known" else record_generated(series, script, name, site)
 
         results = series.run_all(names, record)

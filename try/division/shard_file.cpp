@@ -94,7 +94,7 @@ class Archive {
     }
     transfer_all(options.command, options.provider, options.part, options.jobs, options.replicas,
                  options.most_faults, options.tries_many_at_once, options.fails_fast, options.is_quick,
-                 options.keeps_going, options.adds_second_job, options.wait, options.watch,
+                 options.keeps_going, options.adds_second_job, options.wait, options.watch, options.fault,
                  options.fingerprints);
   }
 
@@ -247,6 +247,7 @@ std::map<std::string, std::string> identity_of(const TrialOptions& options) {
                                               {"--replicas", std::to_string(options.replicas)},
                                               {"--faults", std::to_string(options.most_faults)},
                                               {"--fail-fast", options.fails_fast ? "true" : ""},
+                                              {"--fault", options.fault},
                                               {"--quick", options.is_quick ? "true" : ""},
                                               {"--wait", std::to_string(options.wait.count())},
                                               {"--keep-going", options.keeps_going ? "true" : ""},
