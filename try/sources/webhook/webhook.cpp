@@ -418,13 +418,21 @@ class WebhookSender : public Source, private SourceContext {
                        .kind = TranscriptLine::Kind::response});
   }
 
+  // Without the words for its event, a step would read like a redelivery.
+  Task<bool> report_delivery(const SentEvent& event, const ConnectionPointer& connection) {
+    const char* const detail = event.form == Form::older          ? ", in an older event"
+                               : event.form == Form::second_event ? ", in a second event"
+                                                                  : "";
+    return injector.at(MomentKind::delivered, event.job, connection, nullptr, detail);
+  }
+
   Task<> attempt(Run& run, SentEvent& event, ConnectionPointer connection) {
     Job& job = *event.job;
     if (is_listed(event.form))
       recorder.trace(run,
                      "Message " + std::to_string(listed_number(event.form)) + " of the sequence follows.");
     note_redelivery(run, event);
-    const bool may_arrive = co_await injector.at(MomentKind::delivered, &job, connection);
+    const bool may_arrive = co_await report_delivery(event, connection);
     if (!may_arrive) co_return;
     if (is_transcribed(history)) transcribe_event(event);
     job.is_out = true;
@@ -587,7 +595,7 @@ class WebhookSender : public Source, private SourceContext {
     Run& run = recorder.run_of(job);
     const ConnectionPointer connection = co_await endpoint_.connect(consumer);
     if (connection) {
-      if (run.is_duplicating) co_await injector.at(MomentKind::delivered, &job, connection);
+      if (run.is_duplicating) co_await report_delivery(event, connection);
       const std::optional<HttpAnswer> response = co_await post(event, connection);
       const bool is_accepted = response && response->status / 100 == 2;
       // The duplicate may have waited for the first copy, and respond only after that has continued.
