@@ -115,7 +115,7 @@ std::vector<std::string> advice_for(const TrialAnswer& answer) {
     if (!text.empty() && std::ranges::count(advice, text) == 0) advice.push_back(text);
   };
   for (const Cause& cause : causes_of(answer)) std::ranges::for_each(cause.fixes, add);
-  if (first_failure(answer) != nullptr) return advice;
+  if (first_failure(answer) != nullptr || !answer.wrong_effects.empty()) return advice;
   if (answer.shares_transactions)
     add("Give each handler its own connection from BEGIN to COMMIT. A BEGIN arrived on a connection with an "
         "open transaction, so one handler can commit or roll back another's work.");

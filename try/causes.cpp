@@ -19,9 +19,10 @@ MaybeDiagnosis diagnosis_of_transaction(const Symptom& seen) {
                      "Give each handler its own connection from BEGIN to COMMIT. A call such as pool.query() "
                      "can use another connection each time."};
   // A transaction helps only where it is rolled back.
-  if (seen.is_duplicate() && seen.repeats_after_redelivery()) return std::nullopt;
+  if (!seen.was_interrupted() || (seen.is_duplicate() && seen.repeats_after_redelivery()))
+    return std::nullopt;
   if (seen.shows(Clue::outside_transaction) && !seen.shows(Clue::pending_row) &&
-      !seen.shows(Clue::unsent_row) && (seen.is_duplicate() || seen.row.was_redelivered))
+      (seen.is_duplicate() || seen.row.was_redelivered))
     return Diagnosis{"outside_transaction", shown::kDeliveries | shown::kWrites,
                      "Your consumer makes " + seen.effect() + " outside the payment's transaction.",
                      seen.answer.store == TrialAnswer::Store::mongodb
@@ -36,6 +37,7 @@ MaybeDiagnosis diagnosis_of_refused_key(const Symptom& seen) {
     return Diagnosis{
         "key_of_two_payments", shown::kCalls, "The provider received one key for two different payments.",
         "Derive the idempotency key from the payment ID, never from a delivery tag or a counter."};
+  if (!seen.shows(Clue::resent_key)) return std::nullopt;
   return Diagnosis{"key_of_two_requests", shown::kCalls,
                    "The provider received one key for two different requests.",
                    "Send an identical request on every retry. Compute its amount once, and keep times and "
@@ -43,10 +45,7 @@ MaybeDiagnosis diagnosis_of_refused_key(const Symptom& seen) {
 }
 
 MaybeDiagnosis diagnosis_of(const Symptom& seen) {
-  if (seen.row.never_started)
-    return Diagnosis{"no_restart", shown::kDeliveries,
-                     "Each new process of your consumer exits before it takes a message.",
-                     "Your consumer could start before the kill. Its output may say why it now exits."};
+  if (seen.row.never_started) return diagnosis_of_failed_start("exits before it takes a message");
   if (MaybeDiagnosis known = diagnosis_of_sender(seen)) return known;
   if (seen.shows(Clue::undone_change) && seen.shows(Clue::accepted) && seen.harm == Harm::wrong_state &&
       !seen.row.harms.contains(Harm::missing_charge))
@@ -63,11 +62,8 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
     return diagnosis_of_sequence(seen);
   if (MaybeDiagnosis known = diagnosis_of_deadlock(seen)) return known;
   if (MaybeDiagnosis known = diagnosis_of_scheduled_job(seen)) return known;
-  if (seen.harm == Harm::unpaid_effect && seen.shows(Clue::unlike_success))
-    return Diagnosis{"declined_change", shown::kCalls | shown::kWrites,
-                     "A declined payment leaves a change that the contract does not accept.",
-                     "If that change grants anything, skip it after a decline. If it only records the "
-                     "attempt or the decline, accept it with --review."};
+  // Such a change may only record the decline.
+  if (seen.harm == Harm::unpaid_effect && seen.shows(Clue::unlike_success)) return std::nullopt;
   if (seen.harm == Harm::unpaid_effect && seen.shows(Clue::effect_before_charge))
     return Diagnosis{"effect_before_decline", shown::kCalls | shown::kWrites,
                      "The effect comes before the charge, and stays when the charge is declined.",
@@ -81,10 +77,7 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
              : "After a " + seen.text_of(Clue::last_error, "402")) +
             ", record the failure or retry, and skip the steps that follow a successful charge."};
   if (seen.shows(Clue::other_message) && seen.harm == Harm::wrong_state && !seen.has_two_payments())
-    return Diagnosis{
-        "changed_message", shown::kDeliveries | shown::kWrites | shown::kSends,
-        "The payment's message has other values than it has without the fault.",
-        "Compute the message from values that no attempt changes, or store them with that change."};
+    return std::nullopt;
   if (seen.row.harms.contains(Harm::wrong_charge)) {
     if (!seen.was_interrupted() && !seen.has_two_copies()) return diagnosis_of_conflict(seen);
     if (seen.shows(Clue::one_attempt) && seen.makes(Move::fail))
@@ -127,7 +120,7 @@ Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row) {
     const MaybeDiagnosis found = diagnosis_of({answer, row, harm});
     if (!found || cause.text.find(found->cause) != std::string::npos) continue;
     cause.text += (cause.text.empty() ? "" : " ") + found->cause;
-    cause.ids.emplace_back(found->id);
+    cause.ids.emplace_back(found->id.name);
     kinds |= found->shown_by;
     if (std::string fix = advice_to_show(answer, found->fix); !fix.empty())
       cause.fixes.push_back(std::move(fix));

@@ -15,6 +15,7 @@
 #include "report/trial/try_table.hpp"
 #include "report/trial/try_text.hpp"
 #include "report/trial/try_transcript.hpp"
+#include "try/core/cause_ids.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
@@ -315,6 +316,16 @@ std::string json_of_trial(const TrialReport& report) {
                               {"faults", faults},
                               {"evidence", cause.evidence},
                               {"places", places_json(*cause.runs.front())}});
+  }
+  if (answer.wrong_effect_cause.starts_with(trial::kEarlyJobCause)) {
+    json["causes"].push_back({{"id", trial::kEarlyJobId.name},
+                              {"ids", {trial::kEarlyJobId.name}},
+                              {"events", Json::array()},
+                              {"cause", trial::kEarlyJobCause},
+                              {"fixes", {trial::kEarlyJobFix}},
+                              {"faults", Json::array()},
+                              {"evidence", Json::array()},
+                              {"places", Json::array()}});
   }
   json["problems"] = Json::array();
   for (const trial::Cause& problem : trial::problems_of(answer)) {

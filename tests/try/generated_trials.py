@@ -7,7 +7,8 @@ the contract of its correct original, and is found if it fails at a place that t
 A handler is left out if it breaks only under a fault that docs/limits.md lists, unless its number is given.
 
 The exit status is 0 if the trials find every broken handler, fail no correct one, and pass at least 90% of the
-correct ones. The others may be inconclusive. No review may ask about an extra or missing business effect.
+correct ones. The others may be inconclusive. No review may ask about an extra or missing business effect,
+and each cause of a failure under a contract must fit a mutation of the handler, by recordings/bugs.json.
 With --no-contract, any failure of a broken handler counts, and 95% are enough.
 With --quick, only the broken handlers run, and 80% are enough. The reviews are whole trials in either case.
 """
@@ -18,6 +19,7 @@ import statistics
 import sys
 import threading
 import time
+from pathlib import Path
 
 import trials
 from generated import contracts, deployment, model, population
@@ -36,6 +38,14 @@ def describe(handler, violation):
 
 def listed(words):
     return ", ".join(sorted(words)) or "none"
+
+
+def wrong_causes(handler, report):
+    """The causes that recordings/bugs.json gives to none of the handler's mutations."""
+    mutations = {each.partition(":")[0] for each in handler["mutations"]}
+    bugs = json.loads((Path(__file__).parent / "recordings/bugs.json").read_text()).values()
+    true = {cause for bug in bugs if mutations & set(bug.get("mutations", ())) for cause in bug["causes"]}
+    return sorted({each for cause in report["causes"] for each in cause["ids"]} - true - {"unknown"})
 
 
 def name_of(arguments, number):
@@ -103,7 +113,9 @@ class Judge:
             return result
         note = f"Failed at: {listed(contracts.failed_places(report))}."
         if contracts.is_found(handler, report, review["refused"]):
-            return {**result, "note": note}
+            wrong = wrong_causes(handler, report)
+            return {**result, "has_wrong_cause": bool(wrong),
+                    "note": note + f" Wrong causes: {listed(wrong)}." * bool(wrong)}
         # A review goes on past the first difference.
         with Site(self.series, site.folder.with_name(site.folder.name + "-again")) as again:
             (again.folder / "trial.json").write_text(json_for(again, {"try": {"contract": review["contract"]}}))
@@ -135,7 +147,8 @@ class Judge:
                 result |= {"verdict": "fail", "note": "The trial only asks about the damaged place."}
         else:
             result = self.try_with_contract(number, handler, bool(violation), site)
-        is_right = result["verdict"] == ("fail" if violation else "pass") and not result.get("has_wrong_review")
+        is_right = (result["verdict"] == ("fail" if violation else "pass")
+                    and not result.get("has_wrong_review") and not result.get("has_wrong_cause"))
         return {**result, "is_right": is_right, "source": handler["source"], "is_broken": bool(violation),
                 "note": f"{describe(handler, violation)}. {result.get('note', '')}".strip()}
 
@@ -168,7 +181,8 @@ def summarize(results, found_percent):
         print(f"{len(questions)} reviews asked a median of {statistics.median(questions):g} questions, "
               f"and at most {max(questions)}. Wrong reviews: {listed(wrong_reviews)}.")
     return (100 * broken["fail"] >= found_percent * broken.total() and set(correct) <= {"pass", "inconclusive"}
-            and 100 * correct["pass"] >= PASSED_PERCENT * correct.total() and not wrong_reviews)
+            and 100 * correct["pass"] >= PASSED_PERCENT * correct.total() and not wrong_reviews
+            and not any(result.get("has_wrong_cause") for result in results))
 
 
 def seed(text):

@@ -71,7 +71,7 @@ SPRING = {
                       FAIL, r"FAIL(?!.*SERVERS\d)"),
     "check_then_insert": Case(spring("check-then-insert"), fault("twin before the commit"), FAIL, "ledger twice"),
     "late_outbox": Case(spring("late-outbox"), KILL + contract(ledger=1, outbox_event=1), FAIL, "outbox_event"),
-    "batch_index": Case(spring("batch-index"), fault("fail in a batch at the query", 2), FAIL, "an earlier message"),
+    "batch_index": Case(spring("batch-index"), fault("fail in a batch at the query", 2), FAIL, "all earlier messages"),
     "swallow_error": Case(spring("swallow-error"), fault("fail at the query"), PASS, "a Java Error"),
     "retry_topic": Case(spring("retry-topic"), fault("outage at the query")),
     "receipt": Case(spring("topic-bean,receipt,read-committed"), fault("fail at the publish")),

@@ -11,13 +11,13 @@ import sys
 from pathlib import Path
 
 import trials
-from known import arrival_cases, cases, cause_cases, design_cases, follow_on_cases, queue_cases, timer_cases
+from known import arrival_cases, bug_cases, cases, cause_cases, design_cases, follow_on_cases, queue_cases, timer_cases
 from known.cases import REDIS
 from lived_in import LivedIn
 from servers import NotInstalled, program
 
 CASES = (cases.CASES | arrival_cases.CASES | cause_cases.CASES | design_cases.CASES | follow_on_cases.CASES
-         | queue_cases.CASES | timer_cases.CASES)
+         | queue_cases.CASES | timer_cases.CASES | bug_cases.CASES)
 CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
                     "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis", "store": "redis",

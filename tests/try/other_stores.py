@@ -108,7 +108,7 @@ class Aws(Trials):
 
     def test_throttling_outlasts_the_retries_of_the_sdk(self):
         fault = "--fault", "rate limit outage at the AWS request of job 1"
-        self.endpoint(FAIL, "throttling outlasts", "dropsThrottled", *fault)
+        self.endpoint(FAIL, "dropped after its last retry", "dropsThrottled", *fault)
         self.endpoint(PASS, "PASS", "token", *fault)
 
     def test_a_fifo_topic_drops_a_known_id(self):

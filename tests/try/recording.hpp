@@ -12,6 +12,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/try/history_json.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/scheduled_work.hpp"
+#include "try/verdict.hpp"
 
 namespace ackboard::trial::recordings_test {
 
@@ -32,12 +34,16 @@ class Recording {
       text.append(block, 0, static_cast<std::size_t>(size));
     const auto json = nlohmann::json::parse(text);
     history = json.get<History>();
+    for (const auto& line : json.value("timer_lines", nlohmann::json::array()))
+      history.runs.at(line.at(0)).story.at(line.at(1)).text = line.at(2);
     options.settings = json.value("settings", options.settings);
     options.settings.try_emplace(json.at("source").get<std::string>(), "recorded");
     options.sequence = json.value("sequence", options.sequence);
     options.jobs = json.value("jobs", options.jobs);
     options.is_quick = json.value("quick", options.is_quick);
     options.wait = json.value("wait", options.wait);
+    options.fault = json.value("fault", options.fault);
+    if (json.contains("celery")) options.command = {"celery"};
   }
 
   void save(const fs::path& path) const {
@@ -49,7 +55,18 @@ class Recording {
     json["jobs"] = options.jobs;
     json["quick"] = options.is_quick;
     json["wait"] = options.wait;
+    json["fault"] = options.fault;
+    json["celery"] = std::ranges::any_of(
+        options.command, [](const std::string& word) { return word.find("celery") != std::string::npos; });
     remove_defaults(json);
+    // Only these texts of a trace decide a cause.
+    for (const Run& run : history.runs) {
+      for (std::size_t index = 0; index < run.story.size(); ++index) {
+        const std::string& line = run.story[index].text;
+        if (line == kOwnTimerLine || line == kSecondInstanceLine)
+          json["timer_lines"].push_back({run.index, index, line});
+      }
+    }
     const std::string text = json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
     const Gzip file(gzopen(path.c_str(), "wb9"), gzclose);
     REQUIRE(gzputs(file.get(), text.c_str()) > 0);
@@ -92,6 +109,16 @@ inline std::vector<std::string> results_of(const TrialAnswer& answer) {
       results.push_back(row->name + (is_break(row->outcome) ? " fails" : " is open"));
   }
   return results;
+}
+
+// Each known cause of the trial's failures, with a run that has it.
+inline std::map<std::string, std::string> cause_ids_of(const TrialAnswer& answer) {
+  std::map<std::string, std::string> ids;
+  for (const Cause& cause : causes_of(answer)) {
+    for (const std::string& id : cause.ids) ids.emplace(id, cause.runs.front()->name);
+  }
+  ids.erase("unknown");
+  return ids;
 }
 
 }  // namespace ackboard::trial::recordings_test

@@ -77,6 +77,7 @@ TEST_CASE("convert new shards to recordings", "[.convert]") {
       const TrialAnswer kept = saved.judged(contract), right = whole.judged(contract);
       CHECK(results_of(kept) == results_of(right));
       CHECK(kept.recovery == right.recovery);
+      CHECK(cause_ids_of(kept) == cause_ids_of(right));
     }
     std::cout << target.lexically_relative(kFolder).string() << ' ' << saved.reviewed() << '\n';
     fs::remove(path);

@@ -140,6 +140,7 @@ TEST_CASE("each harm gets its advice, whatever the text of the finding is") {
         run_of(FaultAction::kill, MomentKind::charged, Outcome::lost, {harm});
     row.found = "payment 1 sent to /v1/never 4 times";
     row.clues = {{Clue::no_key, ""}, {Clue::second_copy, ""}, {Clue::rejected, ""}, {Clue::accepted, ""}};
+    row.clues[Clue::fault_after_ack];
     row.lacks_only_messages = harm == Harm::missing_message;
     const std::vector<std::string> advice = advice_for(answer);
     INFO(start);
@@ -202,7 +203,9 @@ TEST_CASE("a rejected redelivery is not blamed on the 409 that it met") {
   TrialRow row = run_of(FaultAction::kill, MomentKind::charged, Outcome::lost, {Harm::missing_effect});
   row.faults.push_back({FaultAction::busy, {MomentKind::requested, 1, 2}});
   row.clues[Clue::rejected_redelivery];
-  CHECK(cause_of_failure(passing_trial(), row).text == "The redelivery was rejected without requeue.");
+  CHECK(cause_of_failure(passing_trial(), row)
+            .fixes.at(0)
+            .starts_with("Requeue a message after a second error"));
 }
 
 }  // namespace ackboard::trial::verdict_test

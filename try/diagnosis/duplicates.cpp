@@ -14,10 +14,6 @@ Diagnosis keyed_by_event() {
 
 Diagnosis diagnosis_of_changed_key(const Symptom& seen) {
   const std::string cause = "The idempotency key changed between two requests for one payment.";
-  if (seen.shows(Clue::foreign_key))
-    return {"foreign_key", shown::kCalls,
-            "One payment repeats the charge of another, under another idempotency key.",
-            "Charge only the payment that the message names, and build its key from nothing but its own ID."};
   if (seen.has_second_event() && seen.text_of(Clue::changed_key) == "event")
     return {"key_of_event", shown::kDeliveries | shown::kCalls, cause + " " + keyed_by_event().cause,
             keyed_by_event().fix};
@@ -35,6 +31,16 @@ Diagnosis diagnosis_of_changed_key(const Symptom& seen) {
           "the payment share."};
 }
 
+Diagnosis repeated_call(const std::string& operation, const std::string& fix) {
+  return {"repeated_call", shown::kDeliveries | shown::kWrites | shown::kCalls,
+          "The request to " + operation + " is sent again.", fix};
+}
+
+// Whether only the overlap of two copies can explain a repeat.
+bool copies_overlap(const Symptom& seen) {
+  return seen.has_two_copies() && !seen.was_interrupted() && !seen.repeats_after_redelivery();
+}
+
 Diagnosis unlocked_send(const std::string& what) {
   return {
       "unlocked_send", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
@@ -44,68 +50,55 @@ Diagnosis unlocked_send(const std::string& what) {
 
 // `operation` starts with a host of --mock.
 Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& operation) {
-  const std::string cause = "The request to " + operation + " is sent again.";
   if (seen.answer.mail_like_operations.contains(operation) && !seen.has_second_event()) {
-    if (seen.has_two_copies() && (seen.answer.is_one_fault || seen.recognizes_redelivery()))
-      return unlocked_send("the request to " + operation);
-    return {"unrecorded_call", shown::kDeliveries | shown::kWrites | shown::kCalls, cause,
-            "Record that the request was sent before any other call or mail, and do not send it again on a "
-            "redelivery."};
+    if (copies_overlap(seen)) return unlocked_send("the request to " + operation);
+    return repeated_call(operation,
+                         "Record that the request was sent before any other call or mail, and do not send it "
+                         "again on a redelivery.");
   }
-  if (seen.answer.repeatable_operations.contains(operation))
-    return seen.has_second_event() && seen.recognizes_redelivery()
-               ? keyed_by_event()
-               : Diagnosis{"call_after_finish", shown::kDeliveries | shown::kCalls,
-                           "A redelivery repeats the request to " + operation +
-                               ", although the payment was finished.",
-                           "Record that the request was sent, and do not send it again on a redelivery."};
+  if (seen.answer.repeatable_operations.contains(operation)) {
+    if (seen.has_second_event() && seen.recognizes_redelivery()) return keyed_by_event();
+    return repeated_call(operation,
+                         "Record that the request was sent, and do not send it again on a redelivery.");
+  }
   if (seen.shows(Clue::changed_key) && !seen.shows(Clue::foreign_key)) return diagnosis_of_changed_key(seen);
-  return {"repeated_call", shown::kDeliveries | shown::kCalls, cause,
-          "If that API documents an idempotency key, derive it from the payment ID; no other header helps. "
-          "Otherwise look for "
-          "the result of an earlier request first, under a lock. If a repeat after a crash is acceptable, "
-          "record each request that was sent, and allow only that repeat: --mock '" +
-              operation.substr(0, operation.find('/')) + R"(={"effect": "once unless interrupted"}'.)"};
+  return repeated_call(
+      operation,
+      "If that API documents an idempotency key, derive it from the payment ID; no other header helps. "
+      "Otherwise look for the result of an earlier request first, under a lock. If a repeat after a crash is "
+      "acceptable, record each request that was sent, and allow only that repeat: --mock '" +
+          operation.substr(0, operation.find('/')) + R"(={"effect": "once unless interrupted"}'.)");
 }
 
 MaybeDiagnosis diagnosis_of_duplicate_request(const Symptom& seen) {
   if (is_api_operation(seen.text_of(Clue::other_api)))
     return diagnosis_of_duplicate_call(seen, seen.text_of(Clue::other_api));
-  const std::string cause = "The provider cannot recognize a repeated request.";
+  const auto unrecognized = [](const char* fix) {
+    return Diagnosis{"no_idempotency_key", shown::kDeliveries | shown::kCalls,
+                     "The provider cannot recognize a repeated request.", fix};
+  };
   if (!seen.answer.has_keys || seen.shows(Clue::same_key))
-    return Diagnosis{
-        "provider_without_keys", shown::kDeliveries | shown::kCalls, cause,
+    return unrecognized(
         "Record the payment before you charge it, and on a redelivery look it up at the provider first. "
-        "This provider does not support idempotency keys."};
+        "This provider does not support idempotency keys.");
+  if (seen.shows(Clue::foreign_key)) return std::nullopt;
   if (seen.shows(Clue::changed_key)) return diagnosis_of_changed_key(seen);
-  if (seen.shows(Clue::other_api))
-    return Diagnosis{
-        "repeated_other_request", shown::kDeliveries | shown::kCalls,
-        "The request to " + seen.text_of(Clue::other_api) + " is sent again.",
-        "Look for the result of an earlier request first, unless that API can deduplicate. If a repeat "
-        "is harmless, add --compare \"not " +
-            seen.text_of(Clue::other_api) + "\"."};
+  if (const std::string operation = seen.text_of(Clue::other_api); !operation.empty())
+    return repeated_call(operation,
+                         "Look for the result of an earlier request first, unless that API can deduplicate. "
+                         "If a repeat is harmless, add --compare \"not " +
+                             operation + "\".");
   if (!seen.shows(Clue::no_key)) return std::nullopt;
-  return Diagnosis{
-      "no_idempotency_key", shown::kDeliveries | shown::kCalls, cause,
+  return unrecognized(
       "Send an Idempotency-Key derived from the payment ID with every charge. A record in your own "
-      "database cannot prevent a second charge at the provider."};
+      "database cannot prevent a second charge at the provider.");
 }
 
 // The consumer recognizes a plain redelivery, but not this copy.
 MaybeDiagnosis diagnosis_of_unrecognized_copy(const Symptom& seen) {
   if (seen.has(FaultAction::second_event_race) && seen.passes_with(FaultAction::second_event) &&
       !seen.shows(Clue::unique_record))
-    return Diagnosis{
-        "events_race", shown::kDeliveries | shown::kReads | shown::kWrites,
-        "Two events for one payment both pass the check before either has written.",
-        "Make the check and the write one step, for the payment and not for the event: lock the payment's "
-        "row when you read it, or update it with a condition and count the changed rows."};
-  if (seen.has(FaultAction::batch_twin) && seen.passes_with(FaultAction::batch))
-    return Diagnosis{"batch_twins", shown::kDeliveries | shown::kWrites,
-                     "Two messages for one payment in one batch both pass the check.",
-                     "Remove the duplicates within a batch before you process it, or check and write each "
-                     "message in one step."};
+    return diagnosis_of_racing_events();
   if (seen.shows(Clue::guarded_write))
     return Diagnosis{"unguarded_change", shown::kDeliveries | shown::kWrites,
                      "The check that protects " + seen.text_of(Clue::guarded_write) + " does not cover " +
@@ -127,19 +120,13 @@ MaybeDiagnosis diagnosis_of_unrecognized_copy(const Symptom& seen) {
     return Diagnosis{"older_event_repeats", shown::kDeliveries | shown::kWrites,
                      "An older event for the payment repeats " + seen.effect() + ".",
                      "Check each event's type, and apply the effect for only one of them."};
-  if (seen.row.faults.size() == 1 && seen.has(FaultAction::republish) && seen.recognizes_redelivery())
-    return Diagnosis{"second_message", shown::kDeliveries | shown::kWrites,
-                     "A second message for the payment is not recognized.",
-                     "Deduplicate every message by its payment, not by its own ID or its redelivery flag. A "
-                     "publisher that misses its confirm sends the message again."};
   return std::nullopt;
 }
 
 MaybeDiagnosis diagnosis_of_duplicate_mail(const Symptom& seen) {
   constexpr EventKinds kSteps = shown::kDeliveries | shown::kWrites | shown::kSends;
   // A redelivery that is not recognized, or a record by event, is the simpler cause.
-  if (seen.has_two_copies() && (seen.answer.is_one_fault || seen.recognizes_redelivery()) &&
-      (!seen.has_second_event() || seen.passes_with(FaultAction::second_event)))
+  if (copies_overlap(seen) && (!seen.has_second_event() || seen.passes_with(FaultAction::second_event)))
     return unlocked_send("the mail");
   if (seen.row.faults.size() == 1 && (seen.has(FaultAction::race) || seen.has(FaultAction::cross_race)))
     return Diagnosis{"unlocked_send", kSteps,
@@ -155,17 +142,14 @@ MaybeDiagnosis diagnosis_of_duplicate_mail(const Symptom& seen) {
         "Write the mail to an outbox in that transaction, and send it after the commit. Or commit "
         "its record before any other call or mail."};
   if (!seen.shows(Clue::second_copy)) return std::nullopt;
-  const std::string cause =
-      std::string(seen.has_second_event() ? "A second event" : "A redelivery") + " sends the mail again";
-  if (seen.shows(Clue::commit_after_mail))
-    return Diagnosis{
-        "mail_record_ignored", kSteps, cause + ", although a commit followed the first one.",
-        "Let that commit record the mail by the payment's ID, and look for the record before you "
-        "send."};
   return Diagnosis{
-      "unrecorded_mail", kSteps, cause + ".",
-      "Record that the mail was sent before any other call or mail, and do not send it again on a "
-      "redelivery."};
+      "unrecorded_mail", kSteps,
+      std::string(seen.has_second_event() ? "A second event" : "A redelivery") + " sends the mail again.",
+      seen.shows(Clue::commit_after_mail)
+          ? "Let the commit that follows the mail record it by the payment's ID, and look for the record "
+            "before you send."
+          : "Record that the mail was sent before any other call or mail, and do not send it again on a "
+            "redelivery."};
 }
 
 }  // namespace
@@ -198,18 +182,16 @@ std::string atomic_record_fix(const Symptom& seen) {
 }
 
 Diagnosis diagnosis_of_siblings(const Symptom& seen) {
-  if (seen.row.outcome == Outcome::lost)
-    return {"other_event_skips", shown::kDeliveries | shown::kWrites,
-            "An event of another type makes your consumer skip the purchase.",
-            "Record a purchase as done only together with its effect, or deduplicate by its ID together with "
-            "the event type. If the other type rightly does the work in another place, add --skip \"second "
-            "event type first,second event type race\"."};
+  if (seen.row.outcome == Outcome::lost) {
+    Diagnosis ignored = diagnosis_of_ignored_event();
+    ignored.fix +=
+        " If the other type rightly does the work in another place, add --skip \"second event type "
+        "first,second event type race\".";
+    return ignored;
+  }
   if (seen.has_two_copies() && seen.passes_with(FaultAction::sibling_events) &&
       seen.passes_with(FaultAction::siblings_first))
-    return {"event_types_race", shown::kDeliveries | shown::kReads | shown::kWrites,
-            "Two types of event for one purchase both pass the check before either has written.",
-            "Insert an ID that all of them share, such as the payment intent, under a unique constraint and "
-            "together with the effect."};
+    return diagnosis_of_racing_events();
   return {"event_types_repeat", shown::kDeliveries | shown::kWrites | shown::kCalls,
           "Two types of event for one purchase have the same effect.",
           "Apply the effect for only one type, or deduplicate by an ID that all of them share, "
@@ -226,17 +208,17 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
                      "Keep each record for as long as a redelivery can come. " +
                          std::string(seen.answer.source->retry_window)};
   if (seen.harm == Harm::duplicate_charge) return diagnosis_of_duplicate_request(seen);
-  if (seen.has(FaultAction::overlap) && seen.row.faults.size() == 1 && seen.is_in_store())
+  // A step that names no payment yet is the one that takes the job.
+  const bool races_for_job =
+      seen.has(FaultAction::overlap) ||
+      (copies_overlap(seen) && source_has(*seen.answer.source, SourceProperty::hides_deliveries) &&
+       seen.ends_at(MomentKind::unnamed_query));
+  if (races_for_job && seen.row.faults.size() == 1 && seen.is_in_store())
     return Diagnosis{"unchecked_claim", shown::kReads | shown::kWrites,
                      "Two workers both take the job, because its claim does not check that it is still free.",
                      "Claim the job with one conditional write, and go on only if that changed it. In SQL, "
                      "use UPDATE ... WHERE, or SELECT ... FOR UPDATE SKIP LOCKED in the same transaction."};
-  if (seen.was_interrupted() && !seen.shows(Clue::second_copy)) {
-    if (seen.harm == Harm::duplicate_mail || seen.makes(Move::kill)) return std::nullopt;
-    return Diagnosis{"repeat_in_delivery", shown::kDeliveries | shown::kWrites,
-                     "Your consumer repeats " + seen.effect() + " within one delivery.",
-                     atomic_record_fix(seen)};
-  }
+  if (seen.was_interrupted() && !seen.shows(Clue::second_copy)) return std::nullopt;
   if (seen.harm == Harm::duplicate_mail) return diagnosis_of_duplicate_mail(seen);
   if (seen.shows(Clue::unchecked_update))
     return Diagnosis{"unchecked_update", shown::kDeliveries | shown::kWrites,
@@ -244,45 +226,47 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
                          ", although the conditional update before it can succeed for only one.",
                      "Check how many rows that update has changed, and go on only if it changed one."};
   if (MaybeDiagnosis known = diagnosis_of_unrecognized_copy(seen)) return known;
-  if (seen.has(FaultAction::replica) && seen.passes_with(FaultAction::twin))
-    return Diagnosis{"lock_in_process", shown::kDeliveries | shown::kWrites,
-                     "The lock works only within one process.",
-                     "Do not rely on an in-memory lock or a single thread. " + atomic_record_fix(seen) +
-                         " If you never run two processes, even during a deployment, add --replicas 1."};
+  const std::string fix =
+      seen.has(FaultAction::replica) && seen.passes_with(FaultAction::twin)
+          ? "Do not rely on an in-memory lock or a single thread. " + atomic_record_fix(seen) +
+                " If you never run two processes, even during a deployment, add --replicas 1."
+          : atomic_record_fix(seen);
   if (!seen.was_interrupted() &&
       (seen.makes(Move::overtake) || seen.has(FaultAction::related) || seen.has(FaultAction::related_batch)))
     return diagnosis_of_conflict(seen);
+  // The rollback has not undone the change, so the record is not to blame.
   if (seen.shows(Clue::one_commit) && !seen.shows(Clue::other_store) && seen.row.faults.size() == 1 &&
       seen.was_interrupted() && seen.ends_at(MomentKind::committing) && seen.recognizes_redelivery())
-    return Diagnosis{"no_rollback", shown::kDeliveries | shown::kWrites,
-                     "The rollback did not undo " + seen.effect() + ".",
-                     "Check that the table supports transactions. In MySQL, a MyISAM table does not."};
+    return std::nullopt;
   if (seen.shows(Clue::split_commits) && seen.was_interrupted() && !seen.has_two_copies() &&
       !seen.repeats_after_redelivery() && !seen.ends_at(MomentKind::acknowledged))
     return Diagnosis{"split_commits", shown::kDeliveries | shown::kWrites,
                      "The record in " + seen.text_of(Clue::unique_record) + " and " + seen.effect() +
                          " are not committed together.",
-                     atomic_record_fix(seen)};
+                     fix};
+  // On the next day, the record may rather have expired.
+  if (seen.shows(Clue::unique_record) && seen.makes(Move::shift_clock) && !seen.repeats_after_redelivery())
+    return std::nullopt;
   if (seen.shows(Clue::unique_record))
     return Diagnosis{"record_ignored", shown::kDeliveries | shown::kWrites,
                      "The record in " + seen.text_of(Clue::unique_record) + " does not stop a repeat of " +
                          seen.effect() + ".",
-                     atomic_record_fix(seen)};
+                     fix};
   if (seen.shows(Clue::intent_row))
     return Diagnosis{"only_intent", shown::kDeliveries | shown::kWrites | shown::kCalls,
                      "The row in " + seen.text_of(Clue::intent_row) +
                          " shows only that the payment has begun, and nothing stops a repeat of " +
                          seen.effect() + ".",
-                     atomic_record_fix(seen)};
+                     fix};
   if (!seen.shows(Clue::second_copy)) return std::nullopt;
-  if (!seen.answer.queue_library.empty() &&
-      source_has(*seen.answer.source, SourceProperty::responds_to_sender))
-    return Diagnosis{"no_deduplication", shown::kDeliveries | shown::kWrites,
-                     "No atomic check stops a second copy of the payment.",
-                     "Deduplicate in the task too, because " + seen.answer.queue_library +
-                         " can run it twice. " + atomic_record_fix(seen)};
-  return Diagnosis{"no_deduplication", shown::kDeliveries | shown::kWrites,
-                   "No atomic check stops a second copy of the payment.", atomic_record_fix(seen)};
+  const bool has_task = !seen.answer.queue_library.empty() &&
+                        source_has(*seen.answer.source, SourceProperty::responds_to_sender);
+  return Diagnosis{
+      "no_deduplication", shown::kDeliveries | shown::kWrites,
+      "No atomic check stops a second copy of the payment.",
+      (has_task ? "Deduplicate in the task too, because " + seen.answer.queue_library + " can run it twice. "
+                : "") +
+          fix};
 }
 
 }  // namespace ackboard::trial

@@ -43,6 +43,11 @@ std::string advice_on_last_retry(const TrialAnswer& answer) {
                       "last attempt.");
 }
 
+Diagnosis last_retry_failed(const std::string& fix) {
+  return {"retries_run_out", shown::kDeliveries | shown::kCalls | shown::kWrites,
+          "The payment is dropped after its last retry.", fix};
+}
+
 Diagnosis acknowledged_too_early(const TrialAnswer& answer) {
   return {"early_acknowledgment", shown::kDeliveries | shown::kWrites | shown::kCalls,
           "The message is acknowledged before the work is done.", advice_on_loss(answer)};
@@ -77,10 +82,7 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
         "lock_without_expiry", shown::kDeliveries | shown::kWrites,
         "The key " + seen.text_of(Clue::lasting_lock) + " has no expiry, so it blocks the payment for good.",
         "Set a lock and its lifetime in one command: SET key value NX EX seconds."};
-  if (seen.has(FaultAction::unreadable) && !seen.shows(Clue::skipped))
-    return Diagnosis{"unreadable_blocks", shown::kDeliveries,
-                     "An unreadable message holds up the messages behind it.",
-                     "Dead-letter a message that cannot be read, and go on."};
+  if (seen.has(FaultAction::unreadable)) return std::nullopt;
   if (!seen.row.harms.contains(Harm::no_recovery) && seen.shows(Clue::rejected))
     return Diagnosis{
         "duplicate_rejected", shown::kDeliveries, "The redelivery of a finished payment is rejected.",
@@ -98,9 +100,13 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
         seen.row.harms.contains(Harm::missing_charge)
             ? "Let a redelivery resume a payment that is recorded but unfinished."
             : atomic_record_fix(seen) + " Only then is it safe to accept a duplicate."};
-  if (seen.shows(Clue::no_start))
-    return Diagnosis{"no_start", shown::kDeliveries,
-                     "Your consumer " + seen.text_of(Clue::no_start) + " after the fault."};
+  if (seen.shows(Clue::no_start)) return diagnosis_of_failed_start(seen.text_of(Clue::no_start));
+  if (seen.shows(Clue::row_without_task))
+    return Diagnosis{
+        "task_gone", shown::kDeliveries | shown::kWrites | shown::kSends,
+        "The task is gone from its queue, so only a later task can pick up the payment's row in " +
+            seen.text_of(Clue::row_without_task) + ".",
+        advice_on_loss(seen.answer) + " Or let a periodic task finish such rows."};
   if (seen.shows(Clue::stopped_loop) && seen.row.faults.size() == 1 &&
       (seen.makes(Move::cut) || seen.makes(Move::fail)))
     return Diagnosis{
@@ -134,10 +140,10 @@ bool ends_with_error(const TrialRow& row) {
   return last != row.story.rend() && last->kind == StoryLine::Kind::fault;
 }
 
-// The last delivery got an error, and none followed.
-Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
-  const std::string retry =
-      in_own_terms(seen.answer, "retry", std::string(seen.answer.source->advice_on_error));
+// What to do about the error that was dropped. The fault says which request got it.
+std::string advice_on_dropped_error(const Symptom& seen) {
+  const std::string status = seen.text_of(Clue::last_error);
+  std::string retry = in_own_terms(seen.answer, "retry", std::string(seen.answer.source->advice_on_error));
   const auto is_refused_job = [&](const Sight& each) {
     // A new process sends a script with EVAL, and later with EVALSHA.
     return each.queue.adds_job &&
@@ -145,89 +151,64 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
             (each.operation.starts_with("EVAL") && seen.row.request.starts_with("EVAL")));
   };
   if (seen.makes(Move::fail) && std::ranges::any_of(seen.answer.sights, is_refused_job))
-    return {"job_refused", shown::kWrites, "Redis refuses a new job, and nothing adds it again.",
-            "Add the job in your handler, not in a link or callback, and let its error lead to a retry."};
+    return "When Redis refuses a new job, let that error lead to a retry. Add the job in your handler, not "
+           "in "
+           "a link or callback.";
+  if (seen.answer.uses_celery) return retry;
+  if (seen.ends_at(MomentKind::aws_item))
+    return "After a batch, check UnprocessedItems, UnprocessedKeys, FailedEntryCount or Failed. A canceled "
+           "transaction is a duplicate only if its CancellationReasons say ConditionalCheckFailed.";
+  if (seen.ends_at(MomentKind::batch_entry) || seen.ends_at(MomentKind::unnamed_entry))
+    return "Check Failed in each response of SendMessageBatch, and send those entries again.";
+  if (status.starts_with('2')) return "Check the body of each " + status + " for errors. " + retry;
+  if (seen.row.faults.back().action == FaultAction::rate_limit && !status.empty() && status != "429")
+    return "This API also uses " + status +
+           " for a rate limit. Tell that by the headers or the body of the response, and retry after it.";
+  if (status == "429" && seen.passes_with(FaultAction::fail))
+    return "Retry after a 429 too. The provider has done nothing.";
+  if (status == "409")
+    return "Retry again, with the same key. A 409 means neither that the request succeeded nor that it "
+           "failed.";
+  if (is_sqlite_write(seen.row.faults.back().moment.kind))
+    return retry + " Of all errors of SQLite, only a violated unique constraint means a duplicate.";
+  const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
+                           seen.ends_at(MomentKind::committing) || seen.ends_at(MomentKind::unnamed_query);
+  return is_database ? retry + " Of all database errors, only a unique violation means a duplicate." : retry;
+}
+
+// The last delivery got an error, and none followed.
+Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.answer.uses_celery &&
       (seen.ends_at(MomentKind::published) || seen.ends_at(MomentKind::unnamed_publish)))
     return {"unconfirmed_publish", shown::kDeliveries | shown::kSends,
             "The task is acknowledged, although the message that it published was lost.",
             "Check that broker_transport_options has confirm_publish, which Celery leaves off by default."};
-  if (seen.answer.uses_celery && !seen.shows(Clue::retried_error))
-    return {"error_not_retried", shown::kDeliveries | shown::kWrites | shown::kCalls,
-            "The task ends after an error, and Celery does not retry it.", retry};
-  if (seen.ends_at(MomentKind::aws_item))
-    return {"failed_item", shown::kWrites, "A failed item of an AWS request is not sent again.",
-            "After a batch, check UnprocessedItems, UnprocessedKeys, FailedEntryCount or Failed. A canceled "
-            "transaction is a duplicate only if its CancellationReasons say ConditionalCheckFailed."};
-  if (seen.ends_at(MomentKind::batch_entry) || seen.ends_at(MomentKind::unnamed_entry))
-    return {"failed_entry", shown::kSends, "A failed entry of a batch goes unnoticed.",
-            "Check Failed in each response of SendMessageBatch, and send those entries again."};
-  if (seen.has(FaultAction::rate_limit_outage))
-    return {"throttling_outlasts_retries", shown::kDeliveries | shown::kCalls,
-            "The payment is dropped when throttling outlasts the SDK's retries.", retry};
-  // An outage of a single payment shows what happens after its last retry.
-  const bool was_retried = seen.shows(Clue::retried_error) && !seen.has(FaultAction::batch_outage);
-  if ((was_retried && seen.text_of(Clue::retried_error) == "delivery") ||
-      (seen.has(FaultAction::outage) && seen.passes_with(FaultAction::fail)))
-    return {
-        "retries_run_out", shown::kDeliveries | shown::kCalls | shown::kWrites,
-        "The payment is dropped after its last retry.",
-        in_own_terms(
-            seen.answer, "last_retry",
-            "Do not drop a payment when its retries run out. The outage lasts up to 5 s, so if you shortened "
-            "the retry delay for the trial, allow more attempts too.")};
-  const std::string status = seen.text_of(Clue::last_error);
-  if (status.starts_with('2'))
-    return {"error_in_body", shown::kCalls,
-            "An error in the body of a " + status + " is taken for a success.",
-            "Check the body of each response for errors. " + retry};
-  if (seen.row.faults.back().action == FaultAction::rate_limit && !status.empty() && status != "429")
-    return {"rate_limit_status", shown::kCalls,
-            "A " + status + " is taken for a final result, although this API also uses it for a rate limit.",
-            "Tell a rate limit by the headers or the body of the response, and retry after it."};
-  if (status == "429" && seen.passes_with(FaultAction::fail))
-    return {"rate_limit_final", shown::kCalls,
-            "A 429 is taken for a final result, although a 503 is retried.",
-            "Retry after a 429 too. The provider has done nothing."};
-  if (seen.text_of(Clue::last_error) == "409")
-    return {
-        "conflict_final", shown::kDeliveries | shown::kCalls,
-        "The payment is given up when its retry gets an error, here a 409.",
-        "Retry again, with the same key. A 409 means neither that the request succeeded nor that it failed."};
-  const bool follows_error = seen.row.faults.size() > 1 && is_error(seen.row.faults.front().action);
-  if (was_retried || (follows_error && seen.row.was_redelivered))
-    return {"second_error_final", shown::kDeliveries | shown::kCalls | shown::kWrites,
-            "The payment is given up at its second error.",
-            "Keep retrying, with a delay, for as long as the error may pass."};
-  if (seen.row.faults.size() > 1 && seen.row.was_redelivered)
-    return {"redelivery_error_final", shown::kDeliveries | shown::kCalls | shown::kWrites,
-            "The payment is given up when its redelivery gets an error.",
-            "Keep retrying, with a delay, for as long as the error may pass."};
   const bool fails_in_batch = seen.has(FaultAction::batch_fail) || seen.has(FaultAction::batch_outage);
+  const bool is_conflict = seen.text_of(Clue::last_error) == "409";
+  const bool was_retried =
+      (seen.shows(Clue::retried_error) && !seen.has(FaultAction::batch_outage)) ||
+      (seen.row.faults.size() > 1 && is_error(seen.row.faults.front().action) && seen.row.was_redelivered);
+  if ((was_retried && !is_conflict) || seen.has(FaultAction::rate_limit_outage) ||
+      (seen.has(FaultAction::outage) && seen.passes_with(FaultAction::fail)))
+    return last_retry_failed(in_own_terms(
+        seen.answer, "last_retry",
+        "Do not drop a payment when its retries run out. The outage lasts up to 5 s, so if you shortened "
+        "the retry delay for the trial, allow more attempts too."));
   const auto precedes_error = [&](std::uint32_t job) { return job < seen.row.faults.front().moment.job; };
-  if (fails_in_batch && seen.shows(Clue::skipped) &&
-      std::ranges::any_of(seen.row.broken_jobs, precedes_error))
-    return {"batch_acknowledges_earlier", shown::kDeliveries | shown::kWrites,
-            "An error in a batch acknowledges an earlier message whose work is unfinished.",
-            "Report a failure at one position of a batch only if the work of all earlier messages is "
-            "committed. Otherwise fail the whole batch."};
   if (fails_in_batch && seen.shows(Clue::skipped))
     return {"batch_acknowledges_failed", shown::kDeliveries | shown::kWrites,
-            "A failed message is acknowledged with the rest of its batch.", retry};
-  const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
-                           seen.ends_at(MomentKind::committing) || seen.ends_at(MomentKind::unnamed_query);
-  if (is_sqlite_write(seen.row.faults.back().moment.kind))
-    return {"error_swallowed", shown::kDeliveries | shown::kWrites | shown::kCalls,
-            "An error does not lead to a redelivery.",
-            retry + " Of all errors of SQLite, only a violated unique constraint means a duplicate."};
-  return {
-      "error_swallowed", shown::kDeliveries | shown::kWrites | shown::kCalls,
-      "An error does not lead to a redelivery.",
-      is_database ? retry + " Of all database errors, only a unique violation means a duplicate." : retry};
+            "After an error, an unfinished message is acknowledged with the rest of its batch.",
+            std::ranges::any_of(seen.row.broken_jobs, precedes_error)
+                ? "Report a failure at one position of a batch only if the work of all earlier messages is "
+                  "committed. Otherwise fail the whole batch."
+                : std::string(seen.answer.source->advice_on_error)};
+  return {"error_swallowed", shown::kAllButReads, "An error does not lead to a redelivery.",
+          advice_on_dropped_error(seen)};
 }
 
 // The payment came again, and the consumer accepted it without finishing it.
 MaybeDiagnosis diagnosis_of_skipped_redelivery(const Symptom& seen) {
+  if (seen.row.harms.contains(Harm::duplicate_charge)) return std::nullopt;  // the redelivery did some work
   const std::string record = seen.text_of(Clue::kept_record),
                     where = record.empty() ? "" : " It finds the record in " + record + ".";
   if (seen.shows(Clue::write_after_error))
@@ -236,13 +217,6 @@ MaybeDiagnosis diagnosis_of_skipped_redelivery(const Symptom& seen) {
                          (record.empty() ? " to its store" : " to " + record) +
                          ", so the redelivery is skipped.",
                      "Make that write only after a success, not in a finally block or after a caught error."};
-  if (seen.shows(Clue::unsent_row))
-    return Diagnosis{"unsent_row", shown::kDeliveries | shown::kWrites,
-                     "The payment's row in " + seen.text_of(Clue::unsent_row) +
-                         " stays unfinished, and nothing takes it up again.",
-                     "Let a redelivery or a background task finish such rows. If a scheduled job does that "
-                     "already, start it "
-                     "beside your consumer: -- sh -c 'while sleep 600; do JOB; done & exec CONSUMER'."};
   if (seen.row.lacks_only_messages && seen.harm == Harm::missing_mail)
     return Diagnosis{"marked_before_mail", shown::kDeliveries | shown::kWrites | shown::kSends,
                      "The payment is marked as done before its mail is sent.",
@@ -253,22 +227,13 @@ MaybeDiagnosis diagnosis_of_skipped_redelivery(const Symptom& seen) {
                      "The payment is marked as done before its message is published.",
                      "Write the message to an outbox in the same transaction as the effect, and publish it "
                      "from there. Alternatively, publish it again on every redelivery."};
-  if (seen.makes(Move::shift_clock) && seen.passes_with(FaultAction::kill))
-    return Diagnosis{"too_old", shown::kDeliveries, "An unfinished payment is dropped because it is old.",
-                     "Finish a payment however late its redelivery comes."};
+  if (seen.makes(Move::shift_clock) && seen.passes_with(FaultAction::kill)) return std::nullopt;
   if (seen.shows(Clue::no_trace))
     return Diagnosis{
         "skipped_without_record", shown::kDeliveries,
         "The redelivery is skipped, although no store that Ackboard reads has a record of the payment.",
         "Do not skip a message because it is flagged as redelivered, or because it was seen before. It may "
         "never have been processed."};
-  if (seen.shows(Clue::ends_at_replay) && seen.row.harms.contains(Harm::missing_charge) &&
-      !seen.shows(Clue::kept_record))
-    return Diagnosis{"stops_at_replay", shown::kDeliveries | shown::kCalls,
-                     "The redelivery stops when the provider replays its response to " +
-                         seen.text_of(Clue::ends_at_replay) + ".",
-                     "Continue after a replay. It shows only that this request was executed, not that the "
-                     "later steps were."};
   if (seen.row.harms.contains(Harm::missing_charge))
     return Diagnosis{
         "marked_before_charge", shown::kDeliveries | shown::kWrites | shown::kCalls,
@@ -295,12 +260,15 @@ MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
         "The job in " + seen.text_of(Clue::failed_job) + " has failed, and its queue does not retry it.",
         in_own_terms(seen.answer, "retry", "Allow the job more attempts, with a delay.")};
   if (seen.shows(Clue::pending_row))
-    return Diagnosis{
-        "abandoned_row", shown::kDeliveries | shown::kWrites,
-        "The payment's row in " + seen.text_of(Clue::pending_row) +
-            " was never sent or finished by your relay.",
-        "Let the relay take up every unfinished row again: one that failed, one that a dead process had "
-        "claimed, and one that committed after a later row. Mark a row only after its work has succeeded."};
+    return Diagnosis{"abandoned_row", shown::kDeliveries | shown::kWrites,
+                     "The payment's row in " + seen.text_of(Clue::pending_row) +
+                         " stays unfinished, and nothing takes it up again.",
+                     "Let a redelivery or a background task finish every such row: one that failed, one that "
+                     "a dead process "
+                     "had claimed, and one that committed after a later row. Mark a row only after its work "
+                     "has succeeded. "
+                     "If a scheduled job does that already, start it beside your consumer: "
+                     "-- sh -c 'while sleep 600; do JOB; done & exec CONSUMER'."};
   if (seen.shows(Clue::refused_lock))
     return Diagnosis{
         "accepted_while_locked", shown::kDeliveries | shown::kWrites,
@@ -310,9 +278,7 @@ MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
             " while another copy holds the lock, because that copy may have died. Wait, or have the payment "
             "redelivered."};
   if (seen.shows(Clue::rejected_redelivery))
-    return Diagnosis{"redelivery_rejected", shown::kDeliveries,
-                     "The redelivery was rejected without requeue.",
-                     "Requeue a message after a second error too, or send it to a retry queue."};
+    return last_retry_failed("Requeue a message after a second error too, or send it to a retry queue.");
   if (seen.answer.auto_ack)
     return Diagnosis{"auto_acknowledgment", shown::kDeliveries,
                      "The broker deletes each message on delivery.",
@@ -375,6 +341,11 @@ MaybeDiagnosis diagnosis_of_taken_job(const Symptom& seen) {
 
 }  // namespace
 
+Diagnosis diagnosis_of_failed_start(const std::string& how) {
+  return {"no_start", shown::kDeliveries, "After the fault, each new process of your consumer " + how + ".",
+          "Your consumer could start before the fault. Its output may say what now stops it."};
+}
+
 // The evidence is a commit in the same delivery, without the statements that came before the deadlock.
 MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen) {
   if (!seen.has(FaultAction::deadlock) || !seen.is_in_store()) return std::nullopt;
@@ -402,11 +373,8 @@ MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen) {
 
 MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   if (seen.shows(Clue::early_job))
-    return Diagnosis{
-        "job_before_commit", shown::kWrites,
-        "The job is enqueued before its transaction commits, so a quick worker does not find the rows.",
-        in_own_terms(seen.answer, "on_commit",
-                     "Enqueue the job after the commit, or write it to an outbox in the same transaction.")};
+    return Diagnosis{kEarlyJobId, shown::kWrites, kEarlyJobCause,
+                     in_own_terms(seen.answer, "on_commit", kEarlyJobFix)};
   if (seen.shows(Clue::unadded_job) && seen.row.was_redelivered && seen.shows(Clue::accepted))
     return Diagnosis{
         "job_after_commit", shown::kDeliveries | shown::kWrites,
@@ -435,12 +403,11 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   if (MaybeDiagnosis known = diagnosis_of_leftover(seen)) return known;
   if (!seen.was_interrupted()) {
     if (MaybeDiagnosis known = diagnosis_of_conflict(seen)) return known;
-    return seen.makes(Move::redeliver) ? diagnosis_of_skipped_redelivery(seen) : std::nullopt;
+    const bool is_overwritten = seen.harm == Harm::wrong_state && seen.shows(Clue::copy_accepted);
+    return seen.makes(Move::redeliver) && !is_overwritten ? diagnosis_of_skipped_redelivery(seen)
+                                                          : std::nullopt;
   }
-  if (seen.row.was_overtaken && seen.shows(Clue::skipped))
-    return Diagnosis{"shared_acknowledgment", shown::kDeliveries | shown::kWrites,
-                     "Concurrent payments share a transaction or an acknowledgment.",
-                     "Acknowledge each payment separately, and let no two share a database connection."};
+  if (seen.row.was_overtaken && seen.shows(Clue::skipped)) return std::nullopt;
   if (seen.shows(Clue::copy_accepted))
     return Diagnosis{"early_duplicate", shown::kDeliveries | shown::kWrites,
                      "A duplicate is accepted while its first copy can still fail.",
@@ -456,11 +423,17 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   const bool is_resent =
       last.makes(Move::cut) && seen.ends_at(MomentKind::called) && !seen.passes_with(FaultAction::kill);
   if (seen.has(FaultAction::outage) && seen.row.was_redelivered && ends_with_error(seen.row))
-    return Diagnosis{"retries_run_out", shown::kDeliveries | shown::kCalls | shown::kWrites,
-                     "The payment is dropped after its last retry.", advice_on_last_retry(seen.answer)};
+    return last_retry_failed(advice_on_last_retry(seen.answer));
+  // A redelivery that the second fault has ended shows no request in some stores.
+  const bool ends_redelivery =
+      seen.shows(Clue::fault_in_last_delivery) ||
+      (seen.row.faults.size() > 1 && (seen.has(FaultAction::busy) || seen.shows(Clue::no_trace)));
   const bool came_again =
-      (seen.row.was_redelivered && !(is_error && seen.shows(Clue::fault_in_last_delivery))) || is_resent;
-  if (last.makes(Move::rebalance) && !came_again)
+      ((seen.row.was_redelivered || seen.shows(Clue::redelivered)) && !(is_error && ends_redelivery)) ||
+      is_resent;
+  const bool is_of_other_record =
+      std::ranges::count(seen.row.broken_jobs, seen.row.faults.back().moment.job) == 0;
+  if (last.makes(Move::rebalance) && (!came_again || is_of_other_record))
     return Diagnosis{
         "rebalance_commit", shown::kDeliveries,
         "After a rebalance, a commit covers records that were never processed.",
@@ -483,9 +456,11 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
                      "task_reject_on_worker_lost."};
   // The work is missing, and the crash caused no redelivery.
   if (seen.harm == Harm::wrong_state && seen.shows(Clue::changed_place)) return std::nullopt;
+  if (!seen.shows(Clue::fault_after_ack) &&
+      !source_has(*seen.answer.source, SourceProperty::hides_deliveries))
+    return std::nullopt;
   // A write before the acknowledgment may have stored the work for a relay.
-  if (!seen.answer.sights.empty() && seen.answer.sights.back().kind != MomentKind::settled &&
-      seen.shows(Clue::fault_after_ack))
+  if (seen.works_after_acknowledgment() && seen.shows(Clue::fault_after_ack))
     return Diagnosis{"work_after_acknowledgment", shown::kDeliveries | shown::kWrites | shown::kCalls,
                      "The work that follows the acknowledgment is not resumed after a crash.",
                      advice_on_loss(seen.answer)};

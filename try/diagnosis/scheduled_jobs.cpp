@@ -41,7 +41,7 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
   if (seen.row.harms.contains(Harm::no_recovery))
     return Diagnosis{
         "later_runs_stopped", shown::kDeliveries | shown::kWrites,
-        "A run leaves a lock or unfinished work behind, which stops all later runs.",
+        "A run leaves something behind that stops all later runs.",
         "Use a lock that ends with its process, such as flock or pg_try_advisory_lock, or one that expires. "
         "Go on after a payment that fails. Remove the lock before the next trial."};
   const std::string catch_up =

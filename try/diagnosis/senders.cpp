@@ -5,19 +5,16 @@ namespace ackboard::trial {
 namespace {
 
 Diagnosis diagnosis_of_final_status(const Symptom& seen) {
-  const std::string cause = "Your consumer responds with " + seen.text_of(Clue::final_status) +
-                            ", which the sender takes as final, ",
-                    retry = "Respond with a 5xx while a retry can still succeed.";
-  if (seen.shows(Clue::effect_of_refused))
-    return {"refused_half_done", shown::kAllButReads,
-            cause + "although the payment was already " + seen.text_of(Clue::effect_of_refused) + ".",
-            retry + (seen.shows(Clue::may_refuse) ? " Before you refuse a payment, undo all that it has done."
-                                                  : "")};
-  return {
-      "refused_for_good", shown::kDeliveries | shown::kWrites | shown::kCalls,
-      cause + "and the payment has no effect.",
-      retry +
-          (seen.shows(Clue::may_refuse) ? "" : " If the sender can cope with a refusal, add --may-refuse.")};
+  const bool has_effect = seen.shows(Clue::effect_of_refused), may_refuse = seen.shows(Clue::may_refuse);
+  std::string fix = "Respond with a 5xx while a retry can still succeed.";
+  if (has_effect && may_refuse) fix += " Before you refuse a payment, undo all that it has done.";
+  if (!has_effect && !may_refuse) fix += " If the sender can cope with a refusal, add --may-refuse.";
+  return {"refused_for_good", shown::kAllButReads,
+          "Your consumer responds with " + seen.text_of(Clue::final_status) +
+              ", which the sender takes as final, " +
+              (has_effect ? "although the payment was already " + seen.text_of(Clue::effect_of_refused) + "."
+                          : "and the payment has no effect."),
+          fix};
 }
 
 }  // namespace

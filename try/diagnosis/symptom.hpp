@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "try/core/cause_ids.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/diagnosis/events.hpp"
 
@@ -51,6 +52,10 @@ struct Symptom {
            makes(Move::terminate) || makes(Move::delay) || makes(Move::rebalance);
   }
 
+  [[nodiscard]] bool works_after_acknowledgment() const {
+    return !answer.sights.empty() && answer.sights.back().kind != MomentKind::settled;
+  }
+
   [[nodiscard]] bool is_duplicate() const {
     return harm == Harm::duplicate_charge || harm == Harm::duplicate_effect || harm == Harm::duplicate_mail ||
            (harm == Harm::wrong_state && row.outcome == Outcome::twice);
@@ -69,6 +74,7 @@ struct Symptom {
   [[nodiscard]] bool repeats_after_redelivery() const {
     return std::ranges::any_of(answer.rows, [this](const TrialRow& other) {
       return other.faults.front().moment.kind == MomentKind::acknowledged &&
+             !kind_of(other.faults.front().action).makes(Move::shift_clock) &&
              other.outcome == Outcome::twice && Symptom{answer, other, harm}.effect() == effect();
     });
   }
@@ -90,7 +96,7 @@ struct Symptom {
 };
 
 struct Diagnosis {
-  std::string_view id;  // scripts read it, so it must not change
+  CauseId id;
   EventKinds shown_by;
   std::string cause, fix{};  // the fix is empty if none is known
 };
@@ -98,7 +104,10 @@ using MaybeDiagnosis = std::optional<Diagnosis>;
 
 MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen);
 Diagnosis diagnosis_of_siblings(const Symptom& seen);
-Diagnosis diagnosis_of_sequence(const Symptom& seen);
+MaybeDiagnosis diagnosis_of_sequence(const Symptom& seen);
+Diagnosis diagnosis_of_ignored_event();
+Diagnosis diagnosis_of_racing_events();
+Diagnosis diagnosis_of_failed_start(const std::string& how);
 Diagnosis diagnosis_of_same_second();
 // Returns nothing where the causes of a redelivery apply to the next run too.
 MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen);

@@ -1,5 +1,6 @@
 #include "try/drive/runner.hpp"
 
+#include "try/core/cause_ids.hpp"
 #include "try/core/compare/expiring_keys.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/account_fields.hpp"
@@ -306,8 +307,7 @@ class Runner {
     const auto has_mail = [](const Job& job) { return job.mails > 0; };
     if (options_.setting("smtp").empty() || std::ranges::all_of(history_.fault_free().jobs, has_mail)) {
       history_.traits.assumptions["job before commit"] = {
-          "a job has done its work although it ran before its transaction committed",
-          "Enqueue the job after the commit, or write it to an outbox in the same transaction."};
+          "a job has done its work although it ran before its transaction committed", kEarlyJobFix};
       return false;
     }
     history_.traits.certain_losses["job"] = loss;

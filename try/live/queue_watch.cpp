@@ -246,6 +246,7 @@ void QueueWatch::remove_enqueued(Run& run) {
 
 void QueueWatch::record_fate(Job& job) {
   job.in_queue = {};
+  bool is_own_row = false;
   for (const QueueEntry& entry : entries_of(job)) {
     if (entry.library != nullptr) history.stores.queue_library = entry.library->name;
     const bool is_left = entry.library == nullptr && entry.is_open() && job.is_settled &&
@@ -254,10 +255,22 @@ void QueueWatch::record_fate(Job& job) {
                            : entry.is_open() && state_.is_taken(entry)             ? QueueFate::taken
                            : entry.is_open()                                       ? QueueFate::waiting
                                                                                    : QueueFate::none;
-    if (fate > job.in_queue.fate) job.in_queue = {fate, entry.row.place.name, is_unlisted(entry)};
+    // Of equal entries, the library's job says more than the application's row for it.
+    if (fate < job.in_queue.fate || (fate == job.in_queue.fate && !is_own_row)) continue;
+    job.in_queue = {fate, entry.row.place.name, is_unlisted(entry)};
+    is_own_row = entry.library == nullptr;
   }
-  if (Run& run = recorder.run_of(job); job.in_queue.is_unlisted && run.end == RunEnd::horizon)
-    run.trouble = "the job of " + job.name() + " is in no list of its queue";
+  Run& run = recorder.run_of(job);
+  if (run.end != RunEnd::horizon) return;
+  if (job.in_queue.is_unlisted) run.trouble = "the job of " + job.name() + " is in no list of its queue";
+  if (!is_own_row || job.in_queue.fate != QueueFate::waiting || history.stores.queue_libraries.empty())
+    return;
+  // A task that names no payment may still be the one that the row waits for.
+  if (const QueueEntries tasks = entries_of_nobody(); !tasks.empty()) {
+    job.in_queue.place = tasks.front().row.place.name;
+  } else {
+    run.trouble = "the row of " + job.name() + " in " + job.in_queue.place + " still waits";
+  }
 }
 
 void QueueWatch::separate(Run& run, const Snapshot& snapshot) {

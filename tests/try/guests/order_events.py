@@ -63,7 +63,9 @@ def versions(db, event, request):
 
 def checkout(db, event, request):
     order = event["order"] if request.command == "POST" else request.path.removeprefix("/return?order=")
-    if not db.execute("select * from ledger where id = ?", (order,)).fetchone():
+    if "books_on_return" in HABITS and request.command == "POST":
+        db.execute("insert or ignore into orders (id) values (?)", (order,))
+    elif not db.execute("select * from ledger where id = ?", (order,)).fetchone():
         db.execute("insert into ledger (id, cents) values (?, 999)", (order,))
     return 200 if request.command == "POST" else 303
 

@@ -60,6 +60,13 @@ def mail_for_each_day():
         postpone(plan)
 
 
+def fee_mail_for_each_day():
+    for plan, days in due_plans():
+        for _ in range(days):
+            mail(plan)
+        postpone(plan, 100 * days)
+
+
 def mail_for_today():
     for plan, _ in due_plans():
         mail(plan)

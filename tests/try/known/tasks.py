@@ -13,7 +13,7 @@ from celery import Celery
 BUG = os.environ.get("BUG")
 app = Celery("shop", broker=os.environ.get("AMQP_URL") or os.environ["REDIS_URL"])
 app.conf.update(task_acks_late=True, task_reject_on_worker_lost=BUG != "child",
-                broker_transport_options={"visibility_timeout": 60, "confirm_publish": True})
+                broker_transport_options={"visibility_timeout": 60, "confirm_publish": BUG != "unconfirmed"})
 RETRIES = {"autoretry_for": (Exception,), "default_retry_delay": 3, "max_retries": 3 if BUG == "limit" else None}
 
 

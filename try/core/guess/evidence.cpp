@@ -13,6 +13,7 @@
 #include "try/core/guess/evidence_order.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/place_role.hpp"
+#include "try/core/known_queues.hpp"
 #include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
@@ -265,11 +266,13 @@ class EvidenceFinder {
         run_.unusual_wave == 0 && run_.reference == 0)
       row_.clues[Clue::fault_after_ack];
     if (job_.is_settled) row_.clues[Clue::accepted];
+    if (run_.waves.size() <= run_.jobs.size() && count_of(job_.seen, MomentKind::delivered) > 1)
+      row_.clues[Clue::redelivered];
     if (!job_.deleted_with.empty()) row_.clues[Clue::deleted_queue] = job_.deleted_with;
     if (row_.outcome == Outcome::twice && was_only_enqueued_twice())
       row_.clues[Clue::enqueued_twice] = job_.enqueued_in;
     if (run_.end == RunEnd::never_ready) row_.clues[Clue::no_start] = "never becomes ready";
-    if (run_.end == RunEnd::exit_limit) row_.clues[Clue::no_start] = "keeps exiting";
+    if (run_.end == RunEnd::exit_limit) row_.clues[Clue::no_start] = "exits";
     const auto is_later = [this](std::uint32_t job) { return job > run_.faults.back().moment.job; };
     // A client library may go on fetching in a thread of its own.
     const auto is_prefetch = [](const Moment& each) {
@@ -291,8 +294,17 @@ class EvidenceFinder {
   }
 
   void inspect_queue() {
-    const QueueFate fate = job_.in_queue.fate;
     const std::string& place = job_.in_queue.place;
+    const auto says_failed = [&](const RowChange& row) {
+      return row.owner == job_.id && row.place.name == place &&
+             std::ranges::any_of(row.after, [](const auto& each) {
+               return each.second == "failed" || each.second == "dead";
+             });
+    };
+    // In the application's own table, each status that is neither the first nor the last looks like a claim.
+    const bool has_failed =
+        job_.in_queue.fate == QueueFate::taken && std::ranges::any_of(run_.stores.rows, says_failed);
+    const QueueFate fate = has_failed ? QueueFate::given_up : job_.in_queue.fate;
     if (job_.in_queue.is_unlisted) {
       row_.clues[Clue::unlisted_job] = place;
       lines_.show("Left in " + place + ": the job, whose ID is in no list");
@@ -300,6 +312,12 @@ class EvidenceFinder {
     if (const auto request = omitted_job_addition(history_, job_);
         request && fate == QueueFate::none && !options_.setting("worker").empty())
       row_.clues[Clue::unadded_job] = *request;
+    const auto is_of_library = [&](const auto& each) {
+      return each.first.name == place && library_of(history_.stores, each.first).has_value();
+    };
+    if (fate == QueueFate::waiting && !history_.stores.queue_libraries.empty() &&
+        std::ranges::none_of(history_.stores.places, is_of_library))
+      row_.clues[Clue::row_without_task] = place;
     if (fate == QueueFate::given_up) row_.clues[Clue::failed_job] = place;
     if (fate == QueueFate::taken) row_.clues[Clue::taken_job] = place;
     if (fate == QueueFate::given_up || fate == QueueFate::taken)
@@ -349,25 +367,10 @@ class EvidenceFinder {
     });
   }
 
-  // Whether the last delivery sent the usual operations up to one that had been executed, and no later one.
-  [[nodiscard]] bool ends_at_replay() const {
-    const auto operations_of = [](const Job& job) {
-      std::vector<std::string> all;
-      for (const Request& each : job.requests) {
-        if (each.kind == Request::Kind::provider && each.delivery >= job.attempts) all.push_back(each.text);
-      }
-      return all;
-    };
-    const auto sent = operations_of(job_), usual = operations_of(history_.fault_free().jobs.back());
-    const Request& last = job_.requests.back();
-    return !sent.empty() && sent.size() < usual.size() && boost::starts_with(usual, sent) &&
-           !last.took_effect && last.error.empty() && !last.key.empty() &&
-           std::ranges::any_of(job_.requests,
-                               [&](const Request& each) { return each.took_effect && each.key == last.key; });
-  }
-
   void find_shared_key() {
     for (const Request& refused : job_.requests) {
+      if (!refused.key.empty() && std::ranges::count(job_.requests, refused.key, &Request::key) > 1)
+        row_.clues[Clue::resent_key];
       for (const Job& other : run_.jobs) {
         const auto same = std::ranges::find(other.requests, refused.key, &Request::key);
         if (refused.key.empty() || &other == &job_ || same == other.requests.end()) continue;
@@ -465,7 +468,7 @@ class EvidenceFinder {
     if (job_.is_settled && row.before.empty() && differing_.contains(row.place) && is_unlike_usual(row) &&
         (row_.harms.contains(Harm::missing_mail) || row_.harms.contains(Harm::missing_message)) &&
         (is_pending || names_queue(row.place.name)))
-      return Clue::unsent_row;
+      return Clue::pending_row;
     if (is_record(row) && is_intent(row)) return std::nullopt;
     if (is_record(row) || (!row.before.empty() && (ends_redelivery(row) || !names_account(row.place.name))))
       return Clue::kept_record;
@@ -563,10 +566,7 @@ class EvidenceFinder {
       row_.clues[Clue::no_trace];
     if (job_.requests.empty() || job_.requests.back().delivery < 2) return;
     const Request& last = job_.requests.back();
-    if (last.kind == Request::Kind::provider) {
-      if (!got_fault(last) && ends_at_replay()) row_.clues[Clue::ends_at_replay] = last.text;
-      return;
-    }
+    if (last.kind == Request::Kind::provider) return;
     if (job_.is_settled && takes_lock(last) && !row_.clues.contains(Clue::kept_record))
       row_.clues[Clue::refused_lock];
     const bool is_repeat = job_.seen.contains(MomentKind::delivered) || last.faults_before > 0;

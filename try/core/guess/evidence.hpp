@@ -46,7 +46,7 @@ enum class Clue : std::uint8_t {
   own_error,      // a request failed although no fault made it fail
   fault_after_ack,       // the last fault hit a payment that had been acknowledged
   no_start,              // the consumer kept exiting or was never ready after the fault; which of the two
-  ends_at_replay,        // the redelivery's last request got the stored response of its key; the operation
+  resent_key,            // the payment sent one idempotency key more than once
   effect_before_charge,  // what a declined payment has left was done before its charge
   unlike_success,        // what it has left is not what a paid one leaves
   taken_job,             // its queue still shows the payment's job as taken by a worker; the place
@@ -54,7 +54,7 @@ enum class Clue : std::uint8_t {
   early_job,             // the job was added inside a transaction, and the fault delayed the commit
   exhausted_retries,     // the consumer gave up during a long outage; how often and how long it had tried
   stopped_loop,          // the process lived on, and took no step for a later payment
-  unsent_row,            // a row stands for the missing mail or message, and no relay was seen; its table
+  row_without_task,      // the payment's row waits, and its queue library has no task; the table
   accepted,              // the consumer acknowledged the payment, or its queue finished it
   enqueued_twice,        // --enqueue ran twice, and nothing was interrupted; the table of its rows, if any
   mail_in_transaction,   // the repeated mail was first sent inside a transaction that did not commit
@@ -67,6 +67,7 @@ enum class Clue : std::uint8_t {
   deleted_queue,         // the broker deleted the queue with the message; "auto-delete" or "exclusive"
   final_status,          // the sender took a response as final, and received no success; the status
   effect_of_refused,     // what that payment has left: "charged", or "written to ledger"
+  redelivered,           // the damaged payment came again, also if the fault hit another one
   may_refuse,            // --may-refuse is set
 };
 

@@ -60,6 +60,7 @@ std::string EvidenceLines::shortened(const std::string& text, std::size_t limit)
 void EvidenceLines::show(const std::string& line) { row_.evidence.push_back(line); }
 
 void EvidenceLines::show_request(const Request& request, const std::string& when, const Job* other) {
+  if (request.text.empty()) return;
   std::string text = shortened(without_secret_columns(request.text, run_, job_), 200);
   if (request.kind == Request::Kind::provider) {
     if (!request.terms.empty()) text += ", " + shortened(terms_text(request.terms), 200);

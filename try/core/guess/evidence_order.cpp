@@ -129,12 +129,14 @@ bool is_written_by_later_work(const History& history, const StorePlace& later, c
 }
 
 std::optional<std::string> omitted_job_addition(const History& history, const Job& job) {
+  // A job that carries only the number of its row names no payment, so only its push shows it.
   const auto has_added = [](const Sight& each) {
-    return each.queue.stores_job && !each.is_of_worker &&
-           (each.kind == MomentKind::committed || each.kind == MomentKind::called);
+    const bool is_response = each.kind == MomentKind::committed || each.kind == MomentKind::called;
+    return !each.is_of_worker && (each.queue.adds_job || (each.queue.stores_job && is_response));
   };
   const std::vector<Sight>& sights = history.baseline.sights;
-  const auto request = std::ranges::find_if(sights, [](const Sight& each) { return each.queue.stores_job; });
+  const auto request = std::ranges::find_if(
+      sights, [](const Sight& each) { return each.queue.stores_job || each.queue.adds_job; });
   const auto commits = std::count_if(sights.begin(), request, is_own_commit);
   if (std::ranges::none_of(sights, has_added) || commits == 0 || !job.seen_of_copy.empty() ||
       std::ranges::any_of(job.sights, has_added) ||
