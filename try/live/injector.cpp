@@ -214,7 +214,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
     announce(run, error->trace);
     connection->error = error;
   }
-  if (hits || connection->error != nullptr) waiter_.note_fault(*job);
+  if (hits || connection->error != nullptr) waiter_.leases.note_fault(*job);
   if (!hits && lockstep_.holds_last_step_of(*job, consumer)) {
     co_await lockstep_.take_turn(*source_, *job, connection->consumer);
     co_return !consumer.is_dead;

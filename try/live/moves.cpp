@@ -371,7 +371,7 @@ Task<> Injector::until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPoi
   for (const Elapsed since = loop.now(); loop.is_ok();) {
     co_await waiter_.until_overtaken(receiver, is_over);
     if (is_accepted() || receiver->is_dead || !job.first_rejected_at || job.seen_of_copy == before ||
-        !waiter_.holds_for_lease(since, true))
+        !waiter_.leases.keeps_pause(since, true))
       co_return;
     before = job.seen_of_copy;
     co_await loop.sleep(Timeouts::kSlowAttempt, TimeSink::retry);

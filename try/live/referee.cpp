@@ -32,7 +32,7 @@ Millis Referee::silence(std::size_t progress, const ConsumerPointer& subscriber)
 }
 
 bool Referee::is_endless(const Job& job, std::uint32_t deliveries, std::uint32_t most) const {
-  return deliveries > most && !waiter.may_wait_for_lease(job);
+  return deliveries > most && !waiter.leases.may_wait_for(job);
 }
 
 bool Referee::gives_up(const ConsumerPointer& consumer, const Backlog& backlog) {

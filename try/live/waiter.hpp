@@ -2,7 +2,7 @@
 // makes a trial slower but not wrong.
 #pragma once
 
-#include "try/live/skipper.hpp"
+#include "try/live/leases.hpp"
 
 namespace ackboard::trial {
 
@@ -21,6 +21,7 @@ class Waiter : private TrialContext {
       : TrialContext(context), skipper(context, supervisor), supervisor_(supervisor) {}
 
   Skipper skipper;
+  Leases leases{*this, skipper};
   // It becomes false, and the trial begins again, if the first run has skipped minutes and found no relay.
   bool may_have_slow_relay = true;
   // It shrinks, and the trial begins again, if only the wait after a run skips enough to wake a purge.
@@ -83,16 +84,8 @@ class Waiter : private TrialContext {
   Task<bool> tick(Run& run, Patience& patience, Millis limit);
 
   [[nodiscard]] bool is_over_budget(Millis grace = Millis(0)) const {
-    return options.budget > Millis(0) && loop.now() > options.budget + grace;
+    return trial::is_over_budget(*this, grace);
   }
-
-  // A crashed copy may leave a lease behind. A careful consumer rejects that job until the lease expires.
-  [[nodiscard]] bool may_wait_for_lease(const Job& job) const;
-  [[nodiscard]] bool holds_for_lease(Elapsed paused_at, bool is_rejected) const;
-  // Call this when Ackboard injects anything into the job's current attempt.
-  void note_fault(const Job& job) { last_faults_[job.id] = {job.attempts, loop.now_with_skips()}; }
-  // `skipped` is the part of the wait that was not real time.
-  void learn_lease(const Job& job, Millis skipped = Millis(0));
 
  private:
   [[nodiscard]] bool has_usual_events(const Job& job) const;
@@ -103,11 +96,8 @@ class Waiter : private TrialContext {
 
   Supervisor& supervisor_;
   int waits_between_jobs_ = 0;
-  bool is_never_idle_ = false;                                      // for example, because it polls its queue
-  std::set<JobId> measured_;                                        // by learn_lease()
-  std::map<JobId, std::pair<std::uint32_t, Elapsed>> last_faults_;  // the attempt, and the trial's time
+  bool is_never_idle_ = false;             // for example, because it polls its queue
   std::set<std::string> patient_queries_;  // each has waited for a lock for a whole window
-  Millis lease_patience_ = std::max(Timeouts::kLease, options.wait);
 };
 
 }  // namespace ackboard::trial

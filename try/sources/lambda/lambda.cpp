@@ -132,7 +132,8 @@ class LambdaSource : public Source, private SourceContext {
     const LambdaBatch copy(1, copy_for(job));
     for (const Elapsed since = loop.now(); loop.is_ok();) {
       co_await invoke_copy(run, copy, second);
-      if (job.is_settled || second->is_dead || api_.is_busy(second) || !waiter.holds_for_lease(since, true) ||
+      if (job.is_settled || second->is_dead || api_.is_busy(second) ||
+          !waiter.leases.keeps_pause(since, true) ||
           loop.since(since) + Timeouts::kSlowAttempt > longest_pause())
         break;
       co_await loop.sleep(Timeouts::kSlowAttempt);
@@ -303,7 +304,7 @@ class LambdaSource : public Source, private SourceContext {
       if (!first.is_deleted &&
           (run.is_baseline() || referee.is_endless(*first.job, first.receives, kMostReceives)))
         give_up(run);
-      if (first.is_deleted || run.is_stuck) waiter.learn_lease(*first.job);
+      if (first.is_deleted || run.is_stuck) waiter.leases.learn(*first.job);
       if (first.is_deleted && run.is_serial()) co_await waiter.until_processed(*batch.back()->job);
     }
   }

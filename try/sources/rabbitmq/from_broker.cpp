@@ -84,7 +84,7 @@ Task<> AmqpProxy::deliver(AmqpLinkPointer link) {
     }
     if (job != nullptr && recorder.run_of(*job).is_serial() && !is_duplicating)
       co_await waiter.until_turn_of(*job, link->connection->consumer);
-    if (job != nullptr && job->attempts > kQuickRequeues && waiter.may_wait_for_lease(*job))
+    if (job != nullptr && job->attempts > kQuickRequeues && waiter.leases.may_wait_for(*job))
       co_await loop.sleep(Timeouts::kSlowRequeue);
     if (link->is_closing || link->held.empty() || recorder.job_named_in(link->held.front().content) != job)
       continue;

@@ -268,7 +268,7 @@ class RabbitMqSource : public Source, private SourceContext {
       }
       if (!referee.gives_up(consumer, backlog)) co_await loop.changed();
     }
-    for (const Job& job : run.jobs) waiter.learn_lease(job);
+    for (const Job& job : run.jobs) waiter.leases.learn(job);
   }
 
   // Returns true if a job that the worker rejected or republished is delivered again. The broker can tell

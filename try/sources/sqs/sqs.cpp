@@ -124,7 +124,7 @@ class SqsSource : public Source, private SourceContext {
     bool is_sent = jobs.front()->is_sent_early;
     if (!is_sent) is_sent = co_await queue_.send(run, group);
     if (is_sent) co_await until_deleted(run);
-    for (const Job* const job : jobs) waiter.learn_lease(*job);
+    for (const Job* const job : jobs) waiter.leases.learn(*job);
   }
 
   // Ends the visibility timeout of each message whose holder is gone, or is `idle`. False if there is none.

@@ -2,30 +2,20 @@
 #include "try/sources/webhook/webhook.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/predicate.hpp>
 #include <csignal>
 
 #include "try/core/compare/sequence.hpp"
-#include "try/core/guess/account_fields.hpp"
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
-#include "try/core/net/trial_time.hpp"
 #include "try/core/waits.hpp"
 #include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
 #include "try/live/source.hpp"
 #include "try/live/transcript.hpp"
-#include "try/process/shifted_clock.hpp"
-#include "try/services/provider/events.hpp"
-#include "try/services/provider/same_second.hpp"
-#include "try/services/provider/stripe_objects.hpp"
-#include "try/services/provider/stripe_version.hpp"
 #include "try/sources/enqueue/worker_queue.hpp"
-#include "try/sources/message/properties.hpp"
 #include "try/sources/webhook/endpoint.hpp"
-#include "try/sources/webhook/final_statuses.hpp"
+#include "try/sources/webhook/responses.hpp"
 #include "try/sources/webhook/senders.hpp"
-#include "try/sources/webhook/signature.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -40,7 +30,6 @@ constexpr std::array kWebhookPoints{
                    "right after it responded to {}"}};
 
 constexpr std::uint32_t kQuickAttempts = 6, kExtraAttempts = 3;
-constexpr std::array kRetryLaterStatuses{409, 423, 425, 429, 503};
 
 bool is_in_use(asio::io_context& io, std::uint16_t port) {
   tcp::acceptor acceptor(io, tcp::v4());
@@ -56,34 +45,17 @@ bool hangs_in_burst(const Run& run, const Job& job, const Consumer& consumer) {
          run.progress() <= run.story.size() + job.attempts;
 }
 
-struct SentEvent {
-  Job* job = nullptr;
-  Form form = Form::usual;
-  std::time_t created_at = 0;
-  std::uint32_t attempts = 0;
-  bool is_answered = false, is_done = false;
-  std::size_t index = 0;  // among the siblings
-  int rejected_with = 0;  // the status of its last rejection
-};
-
 class WebhookSender : public Source, private SourceContext {
  public:
   explicit WebhookSender(const SourceContext& context) : SourceContext(context) {
     const Url url = webhook_url(options);
-    if (const std::string error = webhook_error(options); !error.empty()) {
-      loop.refuse(error);
-      return;
-    }
-    for (const std::string& error : {events_.error, headers_.error()}) {
-      if (!error.empty()) loop.refuse(error);
-    }
-    traits.further.sends_second_event = !events_.second.empty();
-    traits.further.sends_siblings = !events_.siblings.empty();
-    traits.further.sends_stripe_event = events_.is_built_in;
-    traits.further.sends_older_event = !events_.older.empty();
+    if (!webhook_error(options).empty()) return;
+    traits.further.sends_second_event = !events_.texts().second.empty();
+    traits.further.sends_siblings = !events_.texts().siblings.empty();
+    traits.further.sends_stripe_event = events_.texts().is_built_in;
+    traits.further.sends_older_event = !events_.texts().older.empty();
     traits.further.overtakes = traits.further.sends_rivals = true;
     add_sender_notes(options, traits.notes);
-    path_ = url.rest.empty() ? "/" : url.rest;
     fixed_port_ = static_cast<std::uint16_t>(url.port.value_or(0));
     // An endpoint that keeps its state on a server can run twice, and does so during a deployment.
     const bool may_run_twice =
@@ -91,7 +63,7 @@ class WebhookSender : public Source, private SourceContext {
         !url.port;
     traits.further.has_replica = options.replicas == 0 ? may_run_twice : options.replicas > 1;
     if (url.port && traits.further.has_replica)
-      loop.refuse("two replicas cannot share a port: use --webhook " + path_ +
+      loop.refuse("two replicas cannot share a port: use --webhook " + events_.path() +
                   " and make your consumer listen on $PORT");
     if (url.port && ports.network() == nullptr && is_in_use(loop.io(), fixed_port_))
       loop.refuse("port " + std::to_string(fixed_port_) +
@@ -111,7 +83,7 @@ class WebhookSender : public Source, private SourceContext {
   Task<> open(Run& run) override {
     rejected_.clear();
     if (replica_ && replica_->is_dead) replica_ = nullptr;
-    if (renew_stripe_dates()) events_ = events_of(options);
+    events_.renew_dates();
     if (worker_.exists() || (traits.has_store() && run.is_baseline())) co_await start_first(run);
     co_await worker_.until_ready(run);
     if (run.has_two_processes || (run.pace == Pace::concurrent && traits.further.has_replica))
@@ -126,8 +98,8 @@ class WebhookSender : public Source, private SourceContext {
     wave_.clear();
     rival_ = nullptr;
     for (const Message& message : wave.messages) {
-      for (std::size_t index = 0; index < events_.count_of(message.form); ++index)
-        wave_.emplace_back(&add_event(run, message))->index = index;
+      for (std::size_t index = 0; index < events_.texts().count_of(message.form); ++index)
+        wave_.emplace_back(&events_.add(run, message))->index = index;
     }
     if (run.pace == Pace::concurrent && wave.is_batch) {
       co_await send_bursts(run);
@@ -145,10 +117,10 @@ class WebhookSender : public Source, private SourceContext {
     const Millis lease = traits.longest_lease + Timeouts::kSlowAttempt;
     for (const Elapsed since = loop.now(); receiver;) {
       const auto pending = std::make_shared<int>(1);
-      loop.spawn(send_once(event_for(job), receiver, pending));
+      loop.spawn(send_once(events_.latest_of(job), receiver, pending));
       const Condition is_answered = [&] { return *pending == 0; };
       co_await waiter.until_blocked(receiver, waiter.blocked_window(), is_answered);
-      if (job.is_settled || !is_answered() || !waiter.holds_for_lease(since, true)) break;
+      if (job.is_settled || !is_answered() || !waiter.leases.keeps_pause(since, true)) break;
       const Skipper::Hold release = waiter.skipper.release_paused_request();
       co_await back_off(recorder.run_of(job), wait, wait.elapsed() < lease ? lease : Millis(0));
     }
@@ -159,7 +131,7 @@ class WebhookSender : public Source, private SourceContext {
 
   Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer paused) override {
     if (message.form == Form::siblings) co_return co_await send_siblings_beside(run, message, paused);
-    rival_ = &add_event(run, message);
+    rival_ = &events_.add(run, message);
     co_return send_beside(*rival_, paused);
   }
 
@@ -172,7 +144,7 @@ class WebhookSender : public Source, private SourceContext {
   }
 
   Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
-    co_return send_beside(event_for(job), paused);
+    co_return send_beside(events_.latest_of(job), paused);
   }
 
   void deliver_others(Job& job, const ConsumerPointer& consumer) override {
@@ -181,18 +153,7 @@ class WebhookSender : public Source, private SourceContext {
     }
   }
 
-  [[nodiscard]] std::string hint() const override {
-    if (last_status_ == 404 || last_status_ == 405) return " Check the path in --webhook.";
-    // A consumer that has used the event, or gives another reason, has accepted its signature.
-    if (recorder.mentions() > 0) return "";
-    const std::string& body = history.fault_free().response;
-    const bool may_be_signature =
-        last_status_ == 400 && (body.empty() || boost::icontains(body + supervisor.last_output(), "sign"));
-    if (!may_be_signature && last_status_ != 401 && last_status_ != 403) return "";
-    return " This status often means a wrong signature: set --secret to the one that your code expects, or "
-           "add "
-           "your sender's signature with --headers. For another kind of event, use --event or --payload.";
-  }
+  [[nodiscard]] std::string hint() const override { return responses_.hint(); }
 
  private:
   Task<> send_in_turn(Run& run) {
@@ -225,8 +186,9 @@ class WebhookSender : public Source, private SourceContext {
       if (run.is_reference())
         traits.doubts["in the listed order, your consumer responded to message " +
                       std::to_string(listed_number(event->form)) + " of the sequence with status " +
-                      std::to_string(last_status_)] = "Check the body, headers and path of that message.";
-      if (run.is_stuck || is_from_browser(*event)) continue;
+                      std::to_string(responses_.last_rejection())] =
+            "Check the body, headers and path of that message.";
+      if (run.is_stuck || events_.is_from_browser(*event)) continue;
       event->attempts = kExtraAttempts - 1;
       event->is_done = event->job->is_settled = false;
       co_await send_until_accepted(run, *event);
@@ -234,43 +196,8 @@ class WebhookSender : public Source, private SourceContext {
     }
   }
 
-  [[nodiscard]] bool is_too_early(const SentEvent& event) const {
-    const auto earlier = std::ranges::count_if(sent_.at(event.job->id),
-                                               [&](const SentEvent& each) { return each.form < event.form; });
-    return is_listed(event.form) && static_cast<std::size_t>(earlier) + 1 < listed_number(event.form);
-  }
-
-  // The return from a checkout usually ends in a redirect.
-  [[nodiscard]] bool is_accepted_with(int status, const SentEvent& event) const {
-    return status / 100 == 2 || (is_listed(event.form) && (status == 302 || status == 303 ||
-                                                           (status == 307 && is_from_browser(event))));
-  }
-
-  [[nodiscard]] bool is_from_browser(const SentEvent& event) const {
-    return is_listed(event.form) && request_for(event).method == "GET";
-  }
-
   void withhold_unsent() {
     for (const SentEvent* const event : wave_) event->job->is_withheld = event->job->attempts == 0;
-  }
-
-  SentEvent& add_event(Run& run, const Message& message) {
-    Job& job = run.job_of(message);
-    // A sequence was created before its first delivery, and a repeat keeps its time.
-    const std::list<SentEvent>& earlier = sent_[job.id];
-    const std::time_t now = is_listed(message.form) && !earlier.empty()
-                                ? earlier.front().created_at + age_in_seconds(earlier.front().form)
-                                : trial_unix_time();
-    const std::time_t created_at = now - age_in_seconds(message.form);
-    job.is_settled = false;
-    return sent_[job.id].emplace_back(SentEvent{&job, message.form, created_at});
-  }
-
-  SentEvent& event_for(const Job& job) { return sent_.at(job.id).back(); }
-
-  void finish_event(SentEvent& event) {
-    event.is_done = true;
-    event.job->is_settled = std::ranges::all_of(sent_.at(event.job->id), &SentEvent::is_done);
   }
 
   // The paused process can be the replica, if its relay took the job.
@@ -291,11 +218,11 @@ class WebhookSender : public Source, private SourceContext {
   Task<ConsumerPointer> send_siblings_beside(Run& run, Message message, ConsumerPointer paused) {
     const ConsumerPointer receiver = receiver_beside(paused);
     const Job& job = run.job_of(message);
-    for (std::size_t index = 0; receiver && index < events_.siblings.size(); ++index) {
-      rival_ = &add_event(run, message);
+    for (std::size_t index = 0; receiver && index < events_.texts().siblings.size(); ++index) {
+      rival_ = &events_.add(run, message);
       rival_->index = index;
-      finish_event(*rival_);
-      recorder.trace(run, type_sentence(request_for(*rival_).body));
+      events_.finish(*rival_);
+      recorder.trace(run, type_sentence(events_.request_for(*rival_).body));
       const auto before = job.seen_of_copy;
       const Condition rests = [&] { return overtakers_ == 0 || is_copy_in_loop(history, job, before); };
       send_beside(*rival_, paused);
@@ -334,88 +261,9 @@ class WebhookSender : public Source, private SourceContext {
     if (connection) replica_ = connection->consumer;
   }
 
-  // Each attempt is signed again, because endpoints reject old signatures.
-  [[nodiscard]] HttpRequest request_for(const SentEvent& event) const {
-    const Job& job = *event.job;
-    const std::string& text = events_.text_of(event.form, event.index);
-    std::string body = with_account(fill_template(text, job.id), job, options.setting("account"));
-    body = with_shared_second(body, options, job, event.form);
-    if (events_.is_built_in) body = in_stripe_version(body, options, history.runs[job.run]);
-    const std::time_t now = trial_unix_time() + (history.runs[job.run].is_next_day ? kClockShift : 0);
-    const EventHeaders::Event sent{job.id, body, now, event.created_at, event.form, event.index};
-    if (!is_listed(event.form)) return {"POST", fill_template(path_, job.id), body, headers_.of(sent), false};
-    const TrialOptions own = options_for(options, event.form);
-    return {message_property(own, "method").value_or("POST"),
-            fill_template(message_property(own, "path").value_or(path_), job.id), body,
-            EventHeaders(own).of(sent), false};
-  }
-
   Task<std::optional<HttpAnswer>> post(const SentEvent& event, ConnectionPointer connection) {
-    const Endpoint::RequestMaker request = [&] { return request_for(event); };
+    const Endpoint::RequestMaker request = [&] { return events_.request_for(event); };
     co_return co_await endpoint_.post(request, *event.job, connection);
-  }
-
-  void record_rejection(Run& run, Job& job, const HttpAnswer& response) {
-    const int status = last_status_ = response.status;
-    run.response = response.body;
-    run.trouble = "the endpoint responded to " + job.name() + " with status " + std::to_string(status);
-    recorder.trace(run, "Your consumer responds with status " + std::to_string(status) +
-                            (job.is_settled || run.has_other_types() || final_statuses_.all.contains(status)
-                                 ? "."
-                                 : ", so the sender will redeliver the event."));
-    job.is_wanted_later = job.is_wanted_later || std::ranges::count(kRetryLaterStatuses, status) > 0;
-    // Any status can hide a lease, but a key that the provider has rejected stays rejected.
-    if (!job.first_rejected_at && !run.reused_key) job.first_rejected_at = loop.now();
-  }
-
-  // Without a fault, a final status is an error like any other rejection.
-  [[nodiscard]] bool is_final(int status, const Run& run) const {
-    return final_statuses_.all.contains(status) && run.index >= history.fault_free_runs &&
-           !(run.has_sequence() && run.is_reference());
-  }
-
-  void note_success(Job& job) {
-    succeeded_.insert(job.id);
-    job.refused_with = 0;
-    if (job.role == JobRole::refused) job.role = JobRole::usual;
-  }
-
-  void give_up(Run& run, SentEvent& event, int status) {
-    recorder.trace(run, "Your consumer responds with status " + std::to_string(status) +
-                            ", which the sender takes as final.");
-    if (!succeeded_.contains(event.job->id) && is_of_payment(event)) event.job->refused_with = status;
-    event.job->is_answered = event.is_answered = true;
-    finish_event(event);
-  }
-
-  static bool is_of_payment(const SentEvent& event) {
-    return event.form == Form::usual || is_listed(event.form);
-  }
-
-  // Stripe and Shopify retry after any status but 2xx. Of another sender, only the user knows that.
-  void note_redelivery(const Run& run, const SentEvent& event) {
-    const bool is_known = events_.is_built_in || !options.setting("shopify").empty();
-    if (event.rejected_with / 100 == 4 && is_of_payment(event) && event.job->retried.status == 0 &&
-        !is_known && final_statuses_.all.empty())
-      event.job->retried = {event.rejected_with, run.moments.size()};
-  }
-
-  void transcribe_event(const SentEvent& event) {
-    const HttpRequest request = request_for(event);
-    std::string name = options.setting("github") + options.setting("shopify");
-    if (name.empty()) name = text_at(Fields::parse(request.body, nullptr, false), "type");
-    if (sends_default_event(options)) name += " (the default; see --event and --payload)";
-    transcribe(*this, {.peer = "message",
-                       .request = request.method + " " + request.target + " " + name,
-                       .kind = TranscriptLine::Kind::message});
-  }
-
-  void transcribe_response(const std::optional<HttpAnswer>& response) {
-    using Mark = TranscriptLine::Mark;
-    transcribe(*this, {.peer = "response",
-                       .request = response ? std::to_string(response->status) + " " + response->body : "none",
-                       .mark = response && response->status / 100 == 2 ? Mark::none : Mark::error,
-                       .kind = TranscriptLine::Kind::response});
   }
 
   // Without the words for its event, a step would read like a redelivery.
@@ -431,13 +279,13 @@ class WebhookSender : public Source, private SourceContext {
     if (is_listed(event.form))
       recorder.trace(run,
                      "Message " + std::to_string(listed_number(event.form)) + " of the sequence follows.");
-    note_redelivery(run, event);
+    responses_.note_redelivery(run, event);
     const bool may_arrive = co_await report_delivery(event, connection);
     if (!may_arrive) co_return;
-    if (is_transcribed(history)) transcribe_event(event);
+    if (is_transcribed(history)) events_.transcribe_event(event);
     job.is_out = true;
     const std::optional<HttpAnswer> response = co_await post(event, connection);
-    if (is_transcribed(history)) transcribe_response(response);
+    if (is_transcribed(history)) responses_.transcribe_response(response);
     job.is_out = !response;
     if (connection->consumer->is_dead) co_return;
     if (response) job.is_answered = event.is_answered = true;
@@ -446,16 +294,16 @@ class WebhookSender : public Source, private SourceContext {
     if (!response) {
       run.trouble = "the endpoint did not respond to " + job.name();
       recorder.trace(run, "Your consumer does not respond.");
-    } else if (is_final(response->status, run)) {
-      give_up(run, event, response->status);
-    } else if (!is_accepted_with(response->status, event)) {
+    } else if (responses_.is_final(response->status, run)) {
+      responses_.give_up(run, event, response->status);
+    } else if (!responses_.is_accepted_with(response->status, event)) {
       event.rejected_with = response->status;
-      record_rejection(run, job, *response);
+      responses_.record_rejection(run, job, *response);
     } else {
       // A consumer that has accepted the payment owes it, even if the sender never receives that response.
-      if (is_of_payment(event)) note_success(job);
+      if (event.is_of_payment()) responses_.note_success(job);
       const bool is_received = co_await injector.at(MomentKind::acknowledged, &job, connection);
-      if (is_received) finish_event(event);
+      if (is_received) events_.finish(event);
       if (is_received) co_await injector.at(MomentKind::settled, &job, connection);
     }
     connection->close();
@@ -471,7 +319,7 @@ class WebhookSender : public Source, private SourceContext {
   // Before a redelivery, the rival gets its chance to take over the payment.
   Task<> retry_rival(Run& run, ConsumerPointer consumer) {
     while (overtakers_ > 0) co_await loop.changed();
-    if (rival_->is_done || is_from_browser(*rival_)) co_return;
+    if (rival_->is_done || events_.is_from_browser(*rival_)) co_return;
     const ConnectionPointer connection = co_await endpoint_.connect(consumer);
     if (connection) co_await attempt(run, *rival_, connection);
   }
@@ -492,7 +340,7 @@ class WebhookSender : public Source, private SourceContext {
   // After a crash or an error, a browser returns only if the end state may depend on that.
   [[nodiscard]] bool must_be_accepted(const Run& run, const SentEvent& event) const {
     if (!is_interrupted_sequence(run)) return event.form == Form::usual;
-    return !traits.optional_messages.contains(event.form) || !is_from_browser(event);
+    return !traits.optional_messages.contains(event.form) || !events_.is_from_browser(event);
   }
 
   // An endpoint may keep rejecting an additional event, which then has no effect either.
@@ -503,14 +351,14 @@ class WebhookSender : public Source, private SourceContext {
     Elapsed end = loop.now() + Timeouts::kAllAttempts + options.wait;
     RunEnd why = RunEnd::delivery_limit;
     if (is_of_other_type(event.form)) {
-      recorder.trace(run, type_sentence(request_for(event).body));
+      recorder.trace(run, type_sentence(events_.request_for(event).body));
       event.is_answered = true;  // a handler that throws at this type may not respond
     }
     if (is_optional && is_interrupted_sequence(run)) event.is_answered = true;
-    if (is_too_early(event)) event.is_answered = true;  // a handler that lacks its row may throw too
+    if (events_.is_too_early(event)) event.is_answered = true;  // a handler that lacks its row may throw too
     const auto has_attempts = [&] {
       const bool is_sent_once =
-          is_of_other_type(event.form) || (is_optional && is_from_browser(event)) || options.probes;
+          is_of_other_type(event.form) || (is_optional && events_.is_from_browser(event)) || options.probes;
       return event.attempts < (is_sent_once  ? 1
                                : is_optional ? kExtraAttempts
                                              : kQuickAttempts) &&
@@ -519,11 +367,11 @@ class WebhookSender : public Source, private SourceContext {
     Patience wait = waiter.patience(run);
     const Elapsed skipped_before = run.skipped;
     const auto awaits_lease = [&] {
-      return !is_optional && waiter.may_wait_for_lease(job) &&
+      return !is_optional && waiter.leases.may_wait_for(job) &&
              !(wait.skips() && wait.elapsed() >= wait.limit(Timeouts::kLease));
     };
     const auto facts = [&] {
-      return Redelivery{event.is_done || !loop.is_ok() || final_statuses_.all.contains(event.rejected_with),
+      return Redelivery{event.is_done || !loop.is_ok() || responses_.ends_retries(event.rejected_with),
                         has_attempts(), may_be_starting(), awaits_lease()};
     };
     for (auto reason = reason_to_redeliver(facts()); reason; reason = reason_to_redeliver(facts())) {
@@ -567,8 +415,8 @@ class WebhookSender : public Source, private SourceContext {
       Referee(*this, run).stop(why);
     if (event.is_done) wait.learn_recovery();
     if (is_listed(event.form) && !event.is_done) rejected_.push_back(&event);
-    if (is_optional) finish_event(event);
-    if (!is_optional) waiter.learn_lease(job, std::chrono::floor<Millis>(run.skipped - skipped_before));
+    if (is_optional) events_.finish(event);
+    if (!is_optional) waiter.leases.learn(job, std::chrono::floor<Millis>(run.skipped - skipped_before));
   }
 
   // Where time is skipped, the pauses grow as those of a real sender do, and end at `limit`.
@@ -601,9 +449,10 @@ class WebhookSender : public Source, private SourceContext {
       // The duplicate may have waited for the first copy, and respond only after that has continued.
       if (is_accepted && run.is_duplicating) co_await injector.at(MomentKind::acknowledged, &job, connection);
       if (is_accepted) job.is_answered = event.is_answered = true;
-      if (is_accepted) note_success(job);
-      if (is_accepted) finish_event(event);
-      if (response && is_final(response->status, run)) give_up(run, event, response->status);
+      if (is_accepted) responses_.note_success(job);
+      if (is_accepted) events_.finish(event);
+      if (response && responses_.is_final(response->status, run))
+        responses_.give_up(run, event, response->status);
       connection->close();
     }
     --*pending;
@@ -643,18 +492,13 @@ class WebhookSender : public Source, private SourceContext {
     }
   }
 
-  Events events_ = events_of(options);
-  EventHeaders headers_{options};
-  FinalStatuses final_statuses_{options};
-  std::set<JobId> succeeded_;  // the sender has received a 2xx for these payments
+  SentEvents events_{*this};
+  Responses responses_{*this, events_};
   WorkerQueue worker_{*this};
-  std::map<JobId, std::list<SentEvent>> sent_;
   std::vector<SentEvent*> wave_;
   std::vector<SentEvent*> rejected_;  // the messages of a sequence that wait for a redelivery
   SentEvent* rival_ = nullptr;        // of this wave
-  int last_status_ = 0;               // of a rejection
   int overtakers_ = 0;                // requests of send_beside() that have no response yet
-  std::string path_;
   Endpoint endpoint_{*this};
   std::uint16_t fixed_port_ = 0;
   ConsumerPointer replica_;  // a second process, if this run needs one
