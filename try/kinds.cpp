@@ -23,12 +23,18 @@ void require_declared_option(std::string_view name) {
     throw std::logic_error("the option --" + std::string(name) + " is not declared");
 }
 
+const SourceSupport& support_of(const TrialOptions& options) {
+  static const std::vector<SourceSupport> all = Sources::supports();
+  return *std::find_if(all.rbegin(), all.rend() - 1,
+                       [&](const SourceSupport& each) { return !options.setting(each.option).empty(); });
+}
+
 const SourceKind& source_of(const TrialOptions& options) {
   const SourceKind* selected = Sources::all().front();
   for (const SourceKind* const source : Sources::all()) {
     if (!options.setting(source->selector.name).empty()) selected = source;
   }
-  if (selected == &Lambda::kKind) selected = &Lambda::kind_for_trigger(options);
+  if (selected->variant_for != nullptr) selected = &selected->variant_for(options);
   if (!mocks_other_api(options)) return *selected;
   static std::map<const SourceKind*, SourceKind> with_api_words;
   SourceKind& copy = with_api_words.try_emplace(selected, *selected).first->second;

@@ -27,6 +27,11 @@ struct KindList {
   static void add_options(std::vector<OptionSpec>& options) {
     (options.insert(options.end(), Kinds::kOptions.begin(), Kinds::kOptions.end()), ...);
   }
+  static std::vector<SourceSupport> supports() {
+    std::vector<SourceSupport> all;
+    (all.insert(all.end(), Kinds::kSupport.begin(), Kinds::kSupport.end()), ...);
+    return all;
+  }
 };
 
 using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue, Kafka, Lambda, Cron>;

@@ -2,12 +2,11 @@
 
 #include <algorithm>
 
+#include "try/kinds.hpp"
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/script_command.hpp"
-#include "try/sources/lambda/captured_event.hpp"
-#include "try/sources/lambda/lambda_function.hpp"
 #include "try/sources/message/body.hpp"
 #include "try/sources/message/captured.hpp"
 #include "try/sources/message/properties.hpp"
@@ -18,13 +17,6 @@
 
 namespace ackboard::trial {
 namespace {
-
-constexpr std::array<std::pair<const char*, const char*>, 5> kOptionsOfOneSource{
-    {{"function", "lambda"},
-     {"trigger", "lambda"},
-     {"topics", "kafka"},
-     {"every", "cron"},
-     {"enqueue-stdin", "enqueue"}}};
 
 std::string plain_sql_error(const TrialOptions& options) {
   for (const EffectCommand& command : sql_options(options)) {
@@ -59,29 +51,37 @@ std::string expand_celery_task(TrialOptions& options) {
 
 // The sources that take --message check its names themselves.
 std::string message_error(const TrialOptions& options) {
-  if ((options.setting("queue") + options.setting("kafka") + options.setting("lambda")).empty()) {
+  if (!source_has(options, SourceProperty::has_message_properties)) {
     if (std::string error = message_option_error(options, {}); !error.empty()) return error;
   }
-  if (!has_binary_payload(options) || (options.setting("sqs") + options.setting("enqueue")).empty())
-    return "";
-  return "the payload is binary, but --sqs and --enqueue carry only text";
+  if (!has_binary_payload(options) || !source_has(options, SourceProperty::carries_only_text)) return "";
+  return "the payload is binary, but --" + std::string(support_of(options).option) + " carries only text";
 }
 
 }  // namespace
 
+std::string expand_message_of_source(TrialOptions& options) {
+  const auto expand = source_of(options).expand_message;
+  return expand == nullptr ? "" : expand(options);
+}
+
 std::string expand_shorthands(TrialOptions& options) {
   for (const std::string& error :
        {external_options_error(options), plain_sql_error(options), read_sequence(options),
-        expand_lambda_event(options), expand_sender(options), expand_captured_ids(options),
+        expand_message_of_source(options), expand_sender(options), expand_captured_ids(options),
         complete_sequence(options), expand_celery_task(options), message_error(options),
         FinalStatuses(options).error}) {
     if (!error.empty()) return error;
   }
-  for (const auto& [option, source] : kOptionsOfOneSource) {
-    if (!options.setting(option).empty() && options.setting(source).empty())
-      return "--" + std::string(option) + " needs --" + source;
+  for (const SourceKind* const source : Sources::all()) {
+    for (const OptionSpec& option : source->options) {
+      if (option.needs_selector && !options.setting(option.name).empty() &&
+          options.setting(source->selector.name).empty())
+        return "--" + std::string(option.name) + " needs --" + std::string(source->selector.name);
+    }
   }
-  if (options.setting("start").empty()) return choose_lambda_runtime(options);
+  const auto complete = source_of(options).complete_command;
+  if (options.setting("start").empty()) return complete == nullptr ? "" : complete(options);
   options.watches_sqlite = false;
   return "";
 }

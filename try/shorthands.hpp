@@ -5,6 +5,8 @@
 
 namespace ackboard::trial {
 
+// Calls SourceKind::expand_message. Returns an error.
+std::string expand_message_of_source(TrialOptions& options);
 // Turns --id, --task, --github and --shopify into a payload and --lambda into a command, and checks the
 // options that depend on others. Call this once, before run_trial(). Returns an error.
 std::string expand_shorthands(TrialOptions& options);

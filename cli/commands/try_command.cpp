@@ -29,15 +29,21 @@ payment provider is at $PAYMENTS_URL. Each JSON option can name a file: --payloa
 )";
 
 void set_try_help(CLI::App& app) {
+  // The options of the sources, except for those that another group has.
+  std::vector<trial::OptionSpec> of_sources;
+  trial::Sources::add_options(of_sources);
+  std::string sending;
+  for (const trial::OptionSpec& option : of_sources) {
+    if (option.name != "webhook" && option.name != "queue" && option.name != "may-refuse")
+      sending.append("--").append(option.name).append(" ");
+  }
+  sending += "--stripe-version --secret --id --sequence --account --message";
   use_help_layout(
       app, kTryOpening,
       {{"Common options",
         "--webhook --queue --payload --database --migrate --provider --env --probe --review --quick --fault "
         "--verbose"},
-       {"Send messages",
-        "--event --stripe-version --github --shopify --kafka --sqs --lambda --enqueue --cron --every --id "
-        "--secret --headers --signed --final-status --sequence --older --account --message --broker --task "
-        "--topics --trigger --function --unfinished --enqueue-stdin"},
+       {"Send messages", sending},
        {"Start your consumer",
         "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},
        {"Connect stores and APIs",

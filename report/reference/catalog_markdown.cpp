@@ -8,7 +8,7 @@
 #include "io/text/spelling.hpp"
 #include "report/reference/catalog.hpp"
 #include "report/reference/try_reference.hpp"
-#include "try/core/fault_table.hpp"
+#include "try/kinds.hpp"
 
 namespace ackboard {
 namespace {
@@ -237,8 +237,9 @@ Each row also stands for the related forms of its fault. A trial lists each "no"
 A cell is empty where the fault cannot happen, or another one has the same effect.
 )";
 
-std::string support_table(const std::vector<std::string>& columns,
-                          std::string_view trial::FeatureRow::*cells) {
+// A row is left out if `support_at` decides none of its cells.
+template <class SupportAt>
+std::string support_table(const std::vector<std::string>& columns, const SupportAt& support_at) {
   using trial::Support;
   std::string text = "\n| Fault |", rule = "\n| --- |";
   for (const std::string& column : columns) {
@@ -247,10 +248,10 @@ std::string support_table(const std::vector<std::string>& columns,
   }
   text += rule + "\n";
   for (const trial::FeatureRow& row : trial::kFaultTable) {
-    if ((row.*cells).empty()) continue;
+    if (support_at(row, 0) == Support::undecided) continue;
     text += "| " + code(row.fault) + " |";
     for (std::size_t column = 0; column < columns.size(); ++column) {
-      const Support support = trial::cell_in(row.*cells, column);
+      const Support support = support_at(row, column);
       text += cell(support == Support::yes ? "yes" : support == Support::needless ? "" : "no");
     }
     text += "\n";
@@ -262,11 +263,18 @@ std::string try_sections() {
   std::string text = kTryFaults;
   for (const TryActionEntry& action : try_action_entries())
     text += "| " + code(action.name) + " |" + cell(action.meaning) + cell(action.condition) + "\n";
-  std::vector<std::string> sources(trial::kSourceOptions.begin(), trial::kSourceOptions.end());
-  for (std::string& option : sources) option = code(option.insert(0, "--"));
-  text += kTrySupport + support_table(sources, &trial::FeatureRow::sources) +
-          support_table({trial::kServiceTitles.begin(), trial::kServiceTitles.end()},
-                        &trial::FeatureRow::services);
+  const std::vector<trial::SourceSupport> sources = trial::Sources::supports();
+  std::vector<std::string> flags;
+  flags.reserve(sources.size());
+  for (const trial::SourceSupport& source : sources) flags.push_back(code("--" + std::string(source.option)));
+  const auto of_source = [&](const trial::FeatureRow& row, std::size_t column) {
+    return cell_of(sources[column], row);
+  };
+  const auto of_service = [](const trial::FeatureRow& row, std::size_t column) {
+    return trial::cell_in(row.services, column);
+  };
+  text += kTrySupport + support_table(flags, of_source) +
+          support_table({trial::kServiceTitles.begin(), trial::kServiceTitles.end()}, of_service);
   text += kTryOptions;
   for (const TryOptionEntry& option : try_option_entries()) {
     std::string name = option.flag.empty() ? "" : code(option.flag);

@@ -48,15 +48,15 @@ TEST_CASE("options: each name that the code of try uses is declared") {
 TEST_CASE("options: few places outside try/sources ask for the kind of the source") {
   const std::string kind = R"re("(?:webhook|worker|queue|sqs|enqueue|kafka|lambda|cron)")re";
   const std::regex test(R"((setting\()" + kind + R"(\)\)?\.empty|has\()" + kind +
-                        R"(|selector\.name [!=]=|[!=]= SourceId::))");
+                        R"(|selector\.name [!=]=))");
   std::vector<std::string> files;
-  for (const CodeMatch& each : matches_in_code({"setting(", "has(", "selector", "SourceId"}, test)) {
+  for (const CodeMatch& each : matches_in_code({"setting(", "has(", "selector"}, test)) {
     if (!each.file.starts_with("try/sources/")) files.push_back(each.file);
   }
   INFO("Ask for a SourceProperty of try/core/fault_table.hpp instead.");
   CAPTURE(files);
   CHECK(!files.empty());  // the pattern still fits the code
-  CHECK(files.size() < 40);
+  CHECK(files.size() < 30);
 }
 
 }  // namespace ackboard::try_options_test

@@ -17,19 +17,20 @@ TEST_CASE("fault table: each cell is decided") {
   for (const FeatureRow& row : kFaultTable) {
     INFO(row.fault);
     CHECK(&feature_row(row.feature) == &row);
-    check_cells(row.sources, kSourceOptions.size());
+    for (const SourceSupport& source : Sources::supports()) {
+      INFO(source.option);
+      CHECK((cell_of(source, row) != Support::undecided));
+      const std::array lists{source.supported, source.needless, source.limits, source.gaps};
+      CHECK(std::ranges::count_if(lists, [&](const auto& list) { return list.contains(row.feature); }) <= 1);
+    }
     check_cells(row.services, row.feature < Feature::related ? kServiceTitles.size() : 0);
-  }
-  for (const PropertyRow& row : kSourceProperties) {
-    CHECK(&kSourceProperties.at(static_cast<std::size_t>(row.property)) == &row);
-    check_cells(row.sources, kSourceOptions.size());
   }
   for (const FaultKind& kind : fault_kinds()) {
     CHECK_FALSE(features_of(kind).empty());
     for (const Feature feature : features_of(kind)) CHECK_NOTHROW(feature_row(feature));
   }
   for (const SourceKind* const source : Sources::all())
-    CHECK(std::ranges::count(kSourceOptions, source->selector.name) == 1);
+    CHECK(source->support->option == source->selector.name);
   for (const ServiceKind* const service : Services::all()) {
     for (const InjectionPoint& point : service->points) CHECK(service_of({}, point.kind, {}).has_value());
   }
@@ -39,12 +40,13 @@ TEST_CASE("fault table: a source's kind has the properties of its options") {
   for (const SourceKind* const source : Sources::all()) {
     TrialOptions options;
     options.settings = {{std::string(source->selector.name), "x"}, {"worker", "work"}};
-    for (const PropertyRow& row : kSourceProperties) {
-      INFO(source->selector.name << " " << row.sources);
-      if (row.property == SourceProperty::hands_to_worker) {
-        CHECK_THROWS_AS(source_has(*source, row.property), std::logic_error);
+    for (int number = 0; number <= static_cast<int>(SourceProperty::carries_only_text); ++number) {
+      const auto property = static_cast<SourceProperty>(number);
+      INFO(source->selector.name << " " << number);
+      if (property == SourceProperty::hands_to_worker) {
+        CHECK_THROWS_AS(source_has(*source, property), std::logic_error);
       } else {
-        CHECK(source_has(*source, row.property) == source_has(options, row.property));
+        CHECK(source_has(*source, property) == source_has(options, property));
       }
     }
   }
@@ -118,7 +120,7 @@ TEST_CASE_METHOD(Steps, "fault table: a service has a point for each fault that 
                            : service == ServiceId::amqp            ? "queue"
                                                                    : "sqs",
                            "payments"}};
-      FurtherFaults& can = history.traits.further = faults_supported_by(source_id(options));
+      FurtherFaults& can = history.traits.further = faults_supported_by(support_of(options));
       can.works_in_child = can.deadlocks = can.shifts_clock = can.rebalances = can.sends_older_event = true;
       const auto is_allowed = [&](MomentKind point) {
         return Choices(options, history)
@@ -175,7 +177,7 @@ TEST_CASE_METHOD(Steps, "fault table: a request without an error is listed, or i
 
 TEST_CASE_METHOD(Steps, "fault table: a --worker gets its own child kill, and the long outage") {
   options.settings["worker"] = "celery worker";
-  history.traits.further = faults_supported_by(source_id(options));
+  history.traits.further = faults_supported_by(support_of(options));
   history.traits.further.works_in_child = true;
   for (const bool is_of_worker : {false, true}) {
     for (const MomentKind point : {MomentKind::queried, MomentKind::committing, MomentKind::committed})

@@ -58,7 +58,7 @@ class Endpoints(Messages):
             "Name one of order.id and order.total": f"--webhook /a --payload {order} --id 7",
             "add --payload": "--webhook /a --id id",
             "at least 9 characters": f"--kafka a --payload {binary} --id ord_7",
-            "carry only text": f"--sqs a --payload {binary} --id {ORDER}",
+            "carries only text": f"--sqs a --payload {binary} --id {ORDER}",
             "needs its action": "--webhook /a --github issues",
             "no built-in body": "--webhook /a --shopify products/update",
             "add --webhook": "--kafka a --github push",

@@ -121,22 +121,14 @@ const std::vector<Feature>& features_of(const FaultKind& kind) {
   return all.at(static_cast<std::size_t>(kind.action));
 }
 
-SourceId source_id(const TrialOptions& options) {
-  std::size_t column = kSourceOptions.size() - 1;
-  while (column > 0 && options.setting(kSourceOptions.at(column)).empty()) --column;
-  return static_cast<SourceId>(column);
-}
-
 bool source_has(const TrialOptions& options, SourceProperty property) {
-  return has_property(source_id(options), property);
+  return support_of(options).properties.contains(property);
 }
 
 bool source_has(const SourceKind& source, SourceProperty property) {
-  require(has_property(SourceId::webhook, property) == has_property(SourceId::worker, property),
+  require(property != SourceProperty::hands_to_worker,
           "a property that depends on --worker was read without the options");
-  const auto column = std::ranges::find(kSourceOptions, source.selector.name) - kSourceOptions.begin();
-  require(column < std::ssize(kSourceOptions), "a source has no column in the table of faults");
-  return has_property(static_cast<SourceId>(column), property);
+  return source.support->properties.contains(property);
 }
 
 std::optional<ServiceId> service_of(const TrialOptions& options, MomentKind point,
@@ -144,7 +136,7 @@ std::optional<ServiceId> service_of(const TrialOptions& options, MomentKind poin
   if (named) return named;
   if (is_publish(point) || point == MomentKind::batch_entry || point == MomentKind::unnamed_entry ||
       point == MomentKind::broker_commit)
-    return source_id(options) == SourceId::rabbitmq ? ServiceId::amqp : ServiceId::broker;
+    return support_of(options).publishes_to;
   const Party party = party_at(point);
   if (party == Party::source) return std::nullopt;
   if (party == party_at(MomentKind::requested)) return ServiceId::api;
@@ -158,7 +150,7 @@ std::optional<ServiceId> service_of(const TrialOptions& options, MomentKind poin
   throw std::logic_error("a service has no column in the table of faults");
 }
 
-FurtherFaults faults_supported_by(SourceId source) {
+FurtherFaults faults_supported_by(const SourceSupport& source) {
   FurtherFaults can;
   can.commits_on_timer = supports(source, Feature::consumer_group);
   can.republishes = supports(source, Feature::republish);

@@ -11,7 +11,7 @@ const std::vector<Feature>& features_of(const FaultKind& kind);
 std::optional<ServiceId> service_of(const TrialOptions& options, MomentKind point,
                                     std::optional<ServiceId> named);
 // What a source can do before its options and its consumer narrow that.
-FurtherFaults faults_supported_by(SourceId source);
+FurtherFaults faults_supported_by(const SourceSupport& source);
 // The error that a fault gives this request. Returns null if the request cannot get one of that kind.
 const ServiceError* error_at(const Sight& request, const FaultKind& kind, const SourceKind& source);
 

@@ -1,20 +1,17 @@
-// Which kinds of fault each source and service supports, and the other properties of a source. The planner,
-// "Not tested" and the reference read this table. It needs no linking, so a build without `try` has it too.
+// Which kinds of fault a typical source and each service support. A source declares where it differs. The
+// planner, "Not tested" and the reference read this. It needs no linking, so a build without `try` has it
+// too.
 #pragma once
 
 #include <array>
 #include <cstdint>
+#include <initializer_list>
 #include <string_view>
 
 namespace ackboard::trial {
 
-// The columns.
-enum class SourceId : std::uint8_t { webhook, worker, rabbitmq, sqs, enqueue, kafka, lambda, cron };
 enum class ServiceId : std::uint8_t { api, sql, mongodb, sqlite, redis, http, tcp, mail, aws, amqp, broker };
 
-// The option that selects each source. `worker` is a webhook endpoint with a background worker.
-inline constexpr auto kSourceOptions = std::to_array<std::string_view>(
-    {"webhook", "worker", "queue", "sqs", "enqueue", "kafka", "lambda", "cron"});
 inline constexpr auto kServiceTitles = std::to_array<std::string_view>(
     {"an API", "an SQL server", "MongoDB", "SQLite", "Redis", "a proxied HTTP server", "a proxied TCP server",
      "the mail server", "AWS", "a publish to RabbitMQ", "a publish to Kafka or SQS"});
@@ -70,7 +67,7 @@ constexpr Support cell_in(std::string_view row, Column column) {
 
 struct FeatureRow {
   Feature feature;
-  std::string_view sources;
+  char typical_source;        // a letter of Support
   std::string_view services;  // empty for a workload, which has no injection point
   std::string_view fault;     // its name in the reference
   std::string_view untested;  // its phrase under "Not tested"
@@ -78,46 +75,46 @@ struct FeatureRow {
 
 // clang-format off
 inline constexpr auto kFaultTable = std::to_array<FeatureRow>({
-    //                         webhook     api
-    //                         |worker     |sql
-    //                         ||rabbitmq  ||mongodb
-    //                         |||sqs      |||sqlite
-    //                         ||||enqueue ||||redis
-    //                         |||||kafka  |||||http
-    //                         ||||||lambda||||||tcp
-    //                         |||||||cron |||||||mail
-    //                         ||||||||    ||||||||aws
-    //                         ||||||||    |||||||||amqp
-    //                         ||||||||    ||||||||||broker
-    {Feature::crash,          "yyyyyyyy", "yyyyyyyyyyy", "kill", "crashes"},
-    {Feature::child_crash,    "yyyyyyyy", "yyyyyyyyyyy", "kill the child", "a crash of one child process"},
-    {Feature::reset,          "yyyyyyyy", "yyy-yyyyyyy", "cut", "connection resets"},
-    {Feature::error,          "yyyyyyyy", "yyyyyyNyyNy", "fail", "an error"},
-    {Feature::outage,         "yyyyyyyy", "yyynyynyynn", "outage", "an outage"},
-    {Feature::long_outage,    "nyyyyyyn", "yyynyynyynn", "long outage", "a long outage"},
-    {Feature::rate_limit,     "yyyyyyyy", "y----n--y--", "rate limit", "a rate limit"},
-    {Feature::deadlock,       "yyyyyyyy", "-y----n----", "deadlock", "a deadlock"},
-    {Feature::decline,        "yyyyyyyn", "y----------", "decline", "a declined card"},
-    {Feature::slow_call,      "yyyyyyyy", "ynn-nnnnnnn", "stall", "a slow response"},
-    {Feature::duplicate,      "yyyyyyyy", "yyyyyyyyyyy", "twin", "concurrent duplicates"},
-    {Feature::race,           "yyyyyyyn", "yyyyyyyyyyy", "cross race", "races between payments, except by chance"},
-    {Feature::race_within,    "yyyyyy--", "yyyyyyyyyyy", "race", "races within one process"},
-    {Feature::rival,          "yyyyyNy-", "yyyyyyyyyyy", "late event race", "two different messages for one payment at the same time"},
-    {Feature::shutdown,       "yyyyyy-n", "yyyyyyyyyyy", "sigterm", "SIGTERM"},
-    {Feature::next_day,       "yyyyyyy-", "y----------", "next day", "a redelivery on the next day"},
-    {Feature::consumer_group, "-----y--", "yyyyyyyyyyy", "rebalance", "rebalances"},
-    {Feature::related,        "yyyyyyyn", "", "related", "two payments of one customer"},
-    {Feature::second_event,   "yy----y-", "", "second event", "a second event for one payment"},
-    {Feature::older_event,    "yyyyyyy-", "", "late event", "messages that arrive out of order"},
-    {Feature::replay,         "yynnnnn-", "", "replay", "an older message that arrives twice"},
-    {Feature::sequence,       "yyyyyyy-", "", "sequence", "several messages for one payment"},
-    {Feature::republish,      "--yyyyy-", "", "republish", "a publisher's duplicate"},
-    {Feature::batch,          "--yyyyy-", "", "batch", "several messages in one batch"},
-    {Feature::batch_twin,     "--nnnyy-", "", "batch twin", "one payment twice in a batch"},
-    {Feature::unreadable,     "nnyyNyy-", "", "unreadable", "an unreadable message between good ones"},
-    {Feature::burst,          "yyyyyyyn", "", "many payments at once", "many payments at once"},
-    {Feature::schedule,       "-------y", "", "second run", "further runs of a scheduled job"},
-    {Feature::expiry,         "yyyyyyy-", "", "expired key", "a redelivery after a key has expired"},
+    //                              api
+    //                              |sql
+    //                              ||mongodb
+    //                              |||sqlite
+    //                              ||||redis
+    //                              |||||http
+    //                              ||||||tcp
+    //                              |||||||mail
+    //                              ||||||||aws
+    //                              |||||||||amqp
+    //                              ||||||||||broker
+    {Feature::crash,          'y', "yyyyyyyyyyy", "kill", "crashes"},
+    {Feature::child_crash,    'y', "yyyyyyyyyyy", "kill the child", "a crash of one child process"},
+    {Feature::reset,          'y', "yyy-yyyyyyy", "cut", "connection resets"},
+    {Feature::error,          'y', "yyyyyyNyyNy", "fail", "an error"},
+    {Feature::outage,         'y', "yyynyynyynn", "outage", "an outage"},
+    {Feature::long_outage,    'y', "yyynyynyynn", "long outage", "a long outage"},
+    {Feature::rate_limit,     'y', "y----n--y--", "rate limit", "a rate limit"},
+    {Feature::deadlock,       'y', "-y----n----", "deadlock", "a deadlock"},
+    {Feature::decline,        'y', "y----------", "decline", "a declined card"},
+    {Feature::slow_call,      'y', "ynn-nnnnnnn", "stall", "a slow response"},
+    {Feature::duplicate,      'y', "yyyyyyyyyyy", "twin", "concurrent duplicates"},
+    {Feature::race,           'y', "yyyyyyyyyyy", "cross race", "races between payments, except by chance"},
+    {Feature::race_within,    'y', "yyyyyyyyyyy", "race", "races within one process"},
+    {Feature::rival,          'y', "yyyyyyyyyyy", "late event race", "two different messages for one payment at the same time"},
+    {Feature::shutdown,       'y', "yyyyyyyyyyy", "sigterm", "SIGTERM"},
+    {Feature::next_day,       'y', "y----------", "next day", "a redelivery on the next day"},
+    {Feature::consumer_group, '-', "yyyyyyyyyyy", "rebalance", "rebalances"},
+    {Feature::related,        'y', "", "related", "two payments of one customer"},
+    {Feature::second_event,   '-', "", "second event", "a second event for one payment"},
+    {Feature::older_event,    'y', "", "late event", "messages that arrive out of order"},
+    {Feature::replay,         'n', "", "replay", "an older message that arrives twice"},
+    {Feature::sequence,       'y', "", "sequence", "several messages for one payment"},
+    {Feature::republish,      'y', "", "republish", "a publisher's duplicate"},
+    {Feature::batch,          'y', "", "batch", "several messages in one batch"},
+    {Feature::batch_twin,     'n', "", "batch twin", "one payment twice in a batch"},
+    {Feature::unreadable,     'y', "", "unreadable", "an unreadable message between good ones"},
+    {Feature::burst,          'y', "", "many payments at once", "many payments at once"},
+    {Feature::schedule,       '-', "", "second run", "further runs of a scheduled job"},
+    {Feature::expiry,         'y', "", "expired key", "a redelivery after a key has expired"},
 });
 // clang-format on
 
@@ -136,57 +133,54 @@ enum class SourceProperty : std::uint8_t {
   exits_after_work,              // no process or timer of the consumer exists between two runs
   uses_aws_api,                  // the source has the proxy for AWS, and works only in real time
   has_inferred_board,            // the simulator can model the consumer from its steps
+  has_message_properties,        // the source takes --message, and checks its names
+  carries_only_text,             // a payload cannot be binary
 };
 
-struct PropertyRow {
-  SourceProperty property;
-  std::string_view sources;
+template <class Enum>
+class EnumSet {
+ public:
+  constexpr EnumSet(std::initializer_list<Enum> members = {}) {
+    for (const Enum each : members) bits_ |= bit_of(each);
+  }
+  [[nodiscard]] constexpr bool contains(Enum member) const { return (bits_ & bit_of(member)) != 0; }
+
+ private:
+  static constexpr std::uint64_t bit_of(Enum member) {
+    return std::uint64_t{1} << static_cast<unsigned>(member);
+  }
+  std::uint64_t bits_ = 0;
 };
 
-// clang-format off
-inline constexpr auto kSourceProperties = std::to_array<PropertyRow>({
-    //                                              webhook
-    //                                              |worker
-    //                                              ||rabbitmq
-    //                                              |||sqs
-    //                                              ||||enqueue
-    //                                              |||||kafka
-    //                                              ||||||lambda
-    //                                              |||||||cron
-    {SourceProperty::hides_deliveries,             "----y---"},
-    {SourceProperty::adds_by_command,              "----y---"},
-    {SourceProperty::retries_in_consumer,          "----yy--"},
-    {SourceProperty::hands_to_worker,              "-y------"},
-    {SourceProperty::claims_with_any_write,        "-------y"},
-    {SourceProperty::responds_to_sender,           "yy------"},
-    {SourceProperty::sends_events,                 "yy------"},
-    {SourceProperty::pulls_work,                   "--yyyyyy"},
-    {SourceProperty::duplicates_in_second_process, "--yyyyyy"},
-    {SourceProperty::finds_due_work,               "-------y"},
-    {SourceProperty::exits_after_work,             "-------y"},
-    {SourceProperty::uses_aws_api,                 "---y--y-"},
-    {SourceProperty::has_inferred_board,           "yyyy--y-"},
-});
-// clang-format on
+struct SourceSupport {
+  std::string_view option;  // selects it
+  EnumSet<SourceProperty> properties;
+  EnumSet<Feature> supported{}, needless{}, limits{}, gaps{};  // where it differs from a typical source
+  ServiceId publishes_to = ServiceId::broker;
+};
+
+constexpr Support cell_of(const SourceSupport& source, const FeatureRow& row) {
+  if (source.supported.contains(row.feature)) return Support::yes;
+  if (source.needless.contains(row.feature)) return Support::needless;
+  if (source.limits.contains(row.feature)) return Support::limit;
+  if (source.gaps.contains(row.feature)) return Support::gap;
+  return cell_in({&row.typical_source, 1}, 0);
+}
 
 constexpr const FeatureRow& feature_row(Feature feature) {
   return kFaultTable.at(static_cast<std::size_t>(feature));
 }
-constexpr bool supports(SourceId source, Feature feature) {
-  return cell_in(feature_row(feature).sources, source) == Support::yes;
+constexpr bool supports(const SourceSupport& source, Feature feature) {
+  return cell_of(source, feature_row(feature)) == Support::yes;
 }
 constexpr bool supports(ServiceId service, Feature feature) {
   return feature_row(feature).services.empty() ||
          cell_in(feature_row(feature).services, service) == Support::yes;
 }
 
-constexpr bool has_property(SourceId source, SourceProperty property) {
-  return cell_in(kSourceProperties.at(static_cast<std::size_t>(property)).sources, source) == Support::yes;
-}
-
 struct SourceKind;
 struct TrialOptions;
-SourceId source_id(const TrialOptions& options);
+const SourceSupport& support_of(const TrialOptions& options);
 bool source_has(const TrialOptions& options, SourceProperty property);
 // A SourceKind does not show --worker, so this throws for a property that depends on that option.
 bool source_has(const SourceKind& source, SourceProperty property);

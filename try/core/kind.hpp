@@ -16,6 +16,7 @@ class Source;
 class Service;
 struct ServiceContext;
 struct SourceContext;
+class OptionErrors;
 
 // A text option. It becomes the flag --NAME, a member of the scenario's "try" and a part of the schema.
 struct OptionSpec {
@@ -27,6 +28,14 @@ struct OptionSpec {
   std::string_view name, value_name, help, schema_description;
   Scope scope = Scope::portable;
   Form form = Form::text;
+
+  bool needs_selector = false;  // it is an error unless its source is selected
+
+  [[nodiscard]] constexpr OptionSpec only_for_source() const {
+    OptionSpec option = *this;
+    option.needs_selector = true;
+    return option;
+  }
 };
 
 // The faults of an injection point, besides an error. Each level includes the ones before it.
@@ -80,7 +89,9 @@ struct Participant {
 
 struct SourceKind {
   Participant sender;
-  OptionSpec selector;                          // setting this option selects the source
+  OptionSpec selector;  // setting this option selects the source
+  const SourceSupport* support;
+  std::span<const OptionSpec> options;
   std::string_view board_part, board_protocol;  // the simulated broker that matches it
   std::string_view accepted;                    // completes "payment 1 done, but never ..."
   std::string_view not_tested;
@@ -92,6 +103,20 @@ struct SourceKind {
       "A message can be redelivered for as long as its queue or dead-letter queue keeps it.";
   int retry_hours = 14 * 24;  // that window; a queue counts with the longest retention of SQS
   bool calls_api = false;  // set by source_of(): the trial's requests are called API calls, and not charges
+
+  // The option that gives its own server, and that server's scheme if it has a usual port.
+  std::string_view server_option{}, server_scheme{};
+  std::string_view obstacle_to_copies{};  // what the copies of --parallel would share
+
+  // Each of these may be null. A text that they return is an error, unless it is empty.
+  const SourceKind& (*variant_for)(const TrialOptions&) = nullptr;  // with the words that fit the options
+  // For `ackboard check`, before and after the message is expanded. The first runs for unselected sources
+  // too.
+  void (*check_options)(const TrialOptions&, OptionErrors&) = nullptr;
+  void (*check_message)(const TrialOptions&, OptionErrors&) = nullptr;
+  std::string (*expand_message)(TrialOptions&) = nullptr;
+  std::string (*complete_command)(TrialOptions&) = nullptr;
+  std::string (*refusal_if_occupied)(const TrialOptions&) = nullptr;  // if the user's queue has messages
 };
 
 inline constexpr int kShopifyRetryHours = 4;

@@ -14,14 +14,12 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::array<std::pair<const char*, const char*>, 6> kSharedByOption{
+constexpr std::array<std::pair<const char*, const char*>, 4> kSharedByOption{
     {{"start", "Ackboard cannot see what a consumer of --start shares with its copies"},
      {"broker",
       "the copies would share the queues of --broker. Without that option, each gets its own broker"},
-     {"sqs", "the copies would share the queues of the SQS emulator"},
      {"emulator", "the copies would share the tables of the emulator"},
-     {"keep-files", "each copy would have its own files for --keep-files"},
-     {"cron", "the copies could share the lock of a scheduled job"}}};
+     {"keep-files", "each copy would have its own files for --keep-files"}}};
 
 // A command of psql, such as \connect, can leave the copy's database. So may a file that is not found.
 bool may_have_client_command(const EffectCommand& command, const TrialOptions& options) {
@@ -59,6 +57,8 @@ std::string obstacle_to_copies(const TrialOptions& options) {
 #ifndef __linux__
   return "only Linux shows which files and servers the copies would share";
 #endif
+  if (const std::string_view own = source_of(options).obstacle_to_copies; !own.empty())
+    return std::string(own);
   for (const auto& [option, reason] : kSharedByOption) {
     if (!options.setting(option).empty()) return reason;
   }

@@ -1,5 +1,6 @@
 #include "try/live/option_values.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 #include "io/text/unit_text.hpp"
@@ -85,6 +86,12 @@ std::string kafka_broker_error(const Url& url) {
 std::string sqs_name_error(const TrialOptions& options) {
   if (options.setting("sqs").find_first_of(":/") == std::string::npos) return "";
   return "--sqs takes the name of a queue, such as payments. Give the emulator's URL with --emulator";
+}
+
+bool OptionErrors::check(const char* option, const std::string& error) {
+  if (!error.empty() && std::ranges::count(errors_, error, &OptionError::text) == 0)
+    errors_.push_back({option, error});
+  return error.empty();
 }
 
 }  // namespace ackboard::trial

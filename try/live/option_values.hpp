@@ -26,4 +26,19 @@ std::string listen_error(const std::string& name, const std::string& port);
 std::string kafka_broker_error(const Url& url);
 std::string sqs_name_error(const TrialOptions& options);
 
+struct OptionError {
+  std::string option, text;
+};
+
+// Keeps each text once.
+class OptionErrors {
+ public:
+  // Returns whether there is no error.
+  bool check(const char* option, const std::string& error);
+  [[nodiscard]] const std::vector<OptionError>& all() const { return errors_; }
+
+ private:
+  std::vector<OptionError> errors_;
+};
+
 }  // namespace ackboard::trial

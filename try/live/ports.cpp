@@ -52,14 +52,14 @@ Ports::Ports(const TrialContext& context) : TrialContext(context) {
   if (!options.setting("isolate").empty()) isolate();
   for (const auto& [name, port] : options.pairs("listen")) open(name, port);
   if (!network_) return;
+  const SourceKind& source = source_of(options);
   std::vector<std::pair<std::string, Url>> servers{
       {"database",
        Url(boost::replace_first_copy(boost::erase_first_copy(options.setting("database"), "jdbc:"),
                                      "postgis:", "postgres:"))},
-      {options.setting("sqs").empty() ? "aws" : "queue", Url(options.setting("emulator"))},
+      {source.server_option == "emulator" ? "queue" : "aws", Url(options.setting("emulator"))},
       {"queue", Url(options.setting("broker"))}};
-  if (!options.setting("queue").empty()) servers.back().second.scheme = "amqp";
-  if (!options.setting("kafka").empty()) servers.back().second.scheme = "kafka";
+  if (!source.server_scheme.empty()) servers.back().second.scheme = source.server_scheme;
   for (const auto& [name, address] : options.pairs("proxy"))
     servers.emplace_back(name, Url(address.find("://") == address.npos ? "://" + address : address));
   // A port that one server really has goes before the default of another.

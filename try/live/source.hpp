@@ -101,9 +101,20 @@ inline std::vector<Job*> jobs_of(Run& run, const std::vector<Message>& messages)
   return jobs;
 }
 
+// Makes a SourceKind::refusal_if_occupied of a coroutine.
+template <Task<> (*Check)(const TrialContext* context, std::string* refusal)>
+std::string refusal_by(const TrialOptions& options) {
+  Loop loop;
+  Recorder recorder(loop);
+  const TrialContext context{options, loop, recorder};
+  std::string refusal;
+  loop.run_alone(Check(&context, &refusal), options.interrupted);
+  return refusal;
+}
+
 template <class Implementation>
 std::unique_ptr<Source> make_source(const SourceContext& context) {
-  context.traits.further = faults_supported_by(source_id(context.options));
+  context.traits.further = faults_supported_by(support_of(context.options));
   return std::make_unique<Implementation>(context);
 }
 

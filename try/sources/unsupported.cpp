@@ -47,10 +47,12 @@ std::string unsupported_address_error(const TrialOptions& options) {
            " is not supported by this option. Put its server behind --proxy NAME=HOST:PORT, add each payment "
            "with --enqueue COMMAND, and list the open ones with --unfinished COMMAND";
   };
-  for (const char* const option : {"broker", "queue", "webhook", "sqs", "emulator"}) {
-    if (!options.setting("kafka").empty()) break;  // that source checks its broker
-    if (const std::string_view name = other_broker_at(options.setting(option)); !name.empty())
-      return error(name);
+  const SourceKind& source = source_of(options);
+  std::vector<std::string_view> addresses{"broker", "emulator"};
+  if (!source_has(source, SourceProperty::adds_by_command)) addresses.push_back(source.selector.name);
+  for (const std::string_view option : addresses) {
+    const std::string_view name = other_broker_at(options.setting(option));
+    if (!name.empty() && name != source.sender.title) return error(name);
   }
   // Kafka tells its clients the brokers' own addresses, so they would bypass a proxy.
   for (const auto& [name, address] : options.pairs("proxy")) {

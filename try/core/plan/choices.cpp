@@ -66,7 +66,7 @@ bool skips_fault(const TrialOptions& options, const SourceKind& source, const Tr
                                                                                   : FaultAction::race);
   // The natural order is needed for as long as another order is compared with it.
   return fault.action == FaultAction::early_event && skips(FaultAction::late_event) &&
-         (!supports(source_id(options), Feature::replay) || skips(FaultAction::replay));
+         (!supports(support_of(options), Feature::replay) || skips(FaultAction::replay));
 }
 
 }  // namespace

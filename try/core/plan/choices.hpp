@@ -54,7 +54,7 @@ class Choices {
   const TrialOptions& options;
   const History& history;
   const SourceKind& source;
-  const SourceId column = source_id(options);
+  const SourceSupport& column = support_of(options);
 
  private:
   // Whether the source can send a message again that the consumer has acknowledged.

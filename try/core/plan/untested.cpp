@@ -26,7 +26,7 @@ void add_unsupported(const Choices& choices, TrialAnswer& answer) {
       services.insert(*service);
   }
   for (const FeatureRow& row : kFaultTable)
-    add_untested_cell(cell_in(row.sources, choices.column), std::string(row.untested), answer);
+    add_untested_cell(cell_of(choices.column, row), std::string(row.untested), answer);
   for (const ServiceId service : services) {
     std::map<Support, std::vector<std::string>> phrases;
     for (const FeatureRow& row : kFaultTable) {

@@ -4,6 +4,7 @@
 #include "try/core/judge/end_state.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/scheduled_work.hpp"
+#include "try/live/option_values.hpp"
 #include "try/sources/cron/cron_source.hpp"
 #include "try/sources/cron/process_executor.hpp"
 #include "try/sources/cron/timer_executor.hpp"
@@ -22,6 +23,10 @@ constexpr std::array kCronPoints{
 bool repeats_first_payment(const History& history, const Run& run) {
   const RunFinding finding = judge_end_state(history, run).finding;
   return finding.outcome == Outcome::twice && std::ranges::count(finding.jobs, 1U) > 0;
+}
+
+void check_period(const TrialOptions& options, OptionErrors& errors) {
+  errors.check("every", period_option(options).error);
 }
 
 }  // namespace
@@ -104,6 +109,8 @@ Task<> CronSource::send(Run& run, const Wave& wave) {
 const SourceKind Cron::kKind{
     .sender = {"scheduler", "the scheduler", kCronPoints},
     .selector = kOptions.front(),
+    .support = &kSupport.front(),
+    .options = kOptions,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "finished",
@@ -113,6 +120,8 @@ const SourceKind Cron::kKind{
     .advice_on_error = "Leave the work due after an error, so that the next run takes it.",
     .payload = R"({"id": "{id}"})",
     .make = make_source<CronSource>,
-    .retry_window = "Each later run can find the payment again."};
+    .retry_window = "Each later run can find the payment again.",
+    .obstacle_to_copies = "the copies could share the lock of a scheduled job",
+    .check_options = check_period};
 
 }  // namespace ackboard::trial

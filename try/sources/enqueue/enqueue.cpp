@@ -397,6 +397,8 @@ class EnqueueSource : public Source, private SourceContext {
 const SourceKind Enqueue::kKind{
     .sender = {"queue", "the queue", kEnqueuePoints},
     .selector = kOptions.front(),
+    .support = &kSupport.front(),
+    .options = kOptions,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "finished",

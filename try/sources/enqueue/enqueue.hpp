@@ -20,7 +20,14 @@ struct Enqueue {
           "Start --enqueue once; it reads one ID from each line of its input, and prints the line back",
           "Starts the command of enqueue only once. Each line of its input is a payment's ID, or the "
           "payload if you set one. It must print that line after it has added the job.",
-          OptionSpec::Scope::portable, OptionSpec::Form::flag}};
+          OptionSpec::Scope::portable, OptionSpec::Form::flag}
+          .only_for_source()};
+  static constexpr std::array kSupport{SourceSupport{
+      .option = "enqueue",
+      .properties = {SourceProperty::hides_deliveries, SourceProperty::adds_by_command,
+                     SourceProperty::retries_in_consumer, SourceProperty::pulls_work,
+                     SourceProperty::duplicates_in_second_process, SourceProperty::carries_only_text},
+      .gaps = {Feature::unreadable}}};
   static const SourceKind kKind;
 };
 

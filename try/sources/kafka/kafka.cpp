@@ -4,8 +4,11 @@
 
 #include <algorithm>
 
+#include "io/text/unit_text.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
+#include "try/sources/kafka/kafka_broker.hpp"
 #include "try/sources/kafka/kafka_proxy.hpp"
 #include "try/sources/kafka/rebalance.hpp"
 #include "try/sources/kafka/record_batch.hpp"
@@ -390,11 +393,36 @@ class KafkaSource : public Source, private SourceContext {
   const std::string key_ = message_property(options, "key").value_or("{id}");
 };
 
+void check_kafka_broker(const TrialOptions& options, OptionErrors& errors) {
+  if (!options.setting("broker").empty() && !options.setting("kafka").empty())
+    errors.check("broker", kafka_broker_error(Url(options.setting("broker"))));
+}
+
+void check_kafka_record(const TrialOptions& options, OptionErrors& errors) {
+  errors.check("topics", kafka::Topics(options).error);
+  errors.check("message", message_option_error(options, {"key"}));
+  errors.check("headers", headers_option_error(options));
+}
+
+Task<> check_kafka_topic(const TrialContext* context, std::string* refusal) {
+  if (context->options.setting("broker").empty()) co_return;
+  const std::string topic = context->options.setting("kafka");
+  kafka::Broker broker(*context);
+  if (!context->loop.is_ok()) co_return;
+  const std::uint64_t records = co_await broker.count_records(topic);
+  if (records > 0)
+    *refusal =
+        "the topic " + topic + " is not empty: it has " + counted(records, "record") +
+        ". Remove --broker to use a temporary broker, or add --disposable if the trial may add its payments";
+}
+
 }  // namespace
 
 const SourceKind Kafka::kKind{
     .sender = {"Kafka", "Kafka", kKafkaPoints},
     .selector = kOptions.front(),
+    .support = &kSupport.front(),
+    .options = kOptions,
     .board_part = "topic",
     .board_protocol = "amqp",
     .accepted = "committed",
@@ -413,6 +441,11 @@ const SourceKind Kafka::kKind{
     .make = make_source<KafkaSource>,
     .before_duplicate = ", revokes its partitions in a rebalance",
     .retry_window = "Kafka keeps a record for 7 days by default.",
-    .retry_hours = 7 * 24};
+    .retry_hours = 7 * 24,
+    .server_option = "broker",
+    .server_scheme = "kafka",
+    .check_options = check_kafka_broker,
+    .check_message = check_kafka_record,
+    .refusal_if_occupied = refusal_by<check_kafka_topic>};
 
 }  // namespace ackboard::trial

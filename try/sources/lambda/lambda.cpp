@@ -6,10 +6,14 @@
 #include <fstream>
 
 #include "try/core/guess/account_fields.hpp"
+#include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/stripe_version.hpp"
+#include "try/sources/lambda/captured_event.hpp"
+#include "try/sources/lambda/lambda_function.hpp"
 #include "try/sources/lambda/runtime_api.hpp"
+#include "try/sources/lambda/trigger.hpp"
 #include "try/sources/source_files.hpp"
 #include "try/sources/sqs/sqs_proxy.hpp"
 #include "try/sources/webhook/senders.hpp"
@@ -335,18 +339,30 @@ SourceKind kind_with(Retrier retrier) {
   return kind;
 }
 
-}  // namespace
-
-const SourceKind& Lambda::kind_for_trigger(const TrialOptions& options) {
+const SourceKind& kind_for_trigger(const TrialOptions& options) {
   static const SourceKind asynchronous = kind_with(Retrier::lambda),
                           behind_gateway = kind_with(Retrier::caller);
   const Retrier retrier = trigger_of(options).retrier;
-  return retrier == Retrier::queue ? kKind : retrier == Retrier::lambda ? asynchronous : behind_gateway;
+  return retrier == Retrier::queue    ? Lambda::kKind
+         : retrier == Retrier::lambda ? asynchronous
+                                      : behind_gateway;
 }
+
+void check_function(const TrialOptions& options, OptionErrors& errors) {
+  errors.check("function", LambdaFunction(options).error);
+}
+
+void check_trigger(const TrialOptions& options, OptionErrors& errors) {
+  errors.check("trigger", trigger_error(options));
+}
+
+}  // namespace
 
 const SourceKind Lambda::kKind{
     .sender = {"Lambda", "AWS", kLambdaPoints},
     .selector = kOptions.front(),
+    .support = &kSupport.front(),
+    .options = kOptions,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "reported as a success",
@@ -358,6 +374,11 @@ const SourceKind Lambda::kKind{
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<LambdaSource>,
-    .retry_window = kSqsRetryWindow};
+    .retry_window = kSqsRetryWindow,
+    .variant_for = kind_for_trigger,
+    .check_options = check_function,
+    .check_message = check_trigger,
+    .expand_message = expand_lambda_event,
+    .complete_command = choose_lambda_runtime};
 
 }  // namespace ackboard::trial

@@ -4,11 +4,14 @@
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
+#include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
 #include "try/sources/message/properties.hpp"
+#include "try/sources/rabbitmq/broker_address.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sources/rabbitmq/envelope.hpp"
 #include "try/sources/rabbitmq/proxy.hpp"
+#include "try/sources/rabbitmq/test_queue.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -326,11 +329,31 @@ class RabbitMqSource : public Source, private SourceContext {
   Millis retry_patience_ = Timeouts::kLease;
 };
 
+void check_rabbitmq_broker(const TrialOptions& options, OptionErrors& errors) {
+  if (!options.setting("broker").empty() && !options.setting("queue").empty())
+    errors.check("broker", broker_address_error(options.setting("broker")));
+}
+
+void check_envelope(const TrialOptions& options, OptionErrors& errors) {
+  errors.check("message", envelope_error(options));
+}
+
+Task<> check_rabbitmq_queue(const TrialContext* context, std::string* refusal) {
+  if (context->options.setting("broker").empty()) co_return;
+  TestQueue queue(*context);
+  if (context->loop.is_ok()) *refusal = co_await queue.refusal_of(queue.name);
+  if (refusal->empty()) co_return;
+  co_await queue.open();  // the messages may be those of another trial
+  if (!context->loop.is_ok()) *refusal = context->loop.ending().trouble;
+}
+
 }  // namespace
 
 const SourceKind RabbitMq::kKind{
     .sender = {"broker", "the broker", kRabbitMqPoints},
     .selector = kOptions.front(),
+    .support = &kSupport.front(),
+    .options = kOptions,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "acknowledged",
@@ -340,6 +363,11 @@ const SourceKind RabbitMq::kKind{
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<RabbitMqSource>,
-    .before_duplicate = ", resets the broker connection"};
+    .before_duplicate = ", resets the broker connection",
+    .server_option = "broker",
+    .server_scheme = "amqp",
+    .check_options = check_rabbitmq_broker,
+    .check_message = check_envelope,
+    .refusal_if_occupied = refusal_by<check_rabbitmq_queue>};
 
 }  // namespace ackboard::trial

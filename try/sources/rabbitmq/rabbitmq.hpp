@@ -14,6 +14,11 @@ struct RabbitMq {
       OptionSpec{"broker", "URL", "Use this amqp:// or kafka:// broker (default: start a temporary one)",
                  "The URL of a test RabbitMQ or Kafka. By default, Ackboard starts a temporary one.",
                  OptionSpec::Scope::local}};
+  static constexpr std::array kSupport{SourceSupport{
+      .option = "queue",
+      .properties = {SourceProperty::pulls_work, SourceProperty::duplicates_in_second_process,
+                     SourceProperty::has_inferred_board, SourceProperty::has_message_properties},
+      .publishes_to = ServiceId::amqp}};
   static const SourceKind kKind;
 };
 

@@ -4,7 +4,10 @@
 
 #include <algorithm>
 
+#include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
+#include "try/services/aws/aws_variables.hpp"
+#include "try/services/aws/sqs_requests.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sources/sqs/sqs_proxy.hpp"
 
@@ -199,11 +202,29 @@ class SqsSource : public Source, private SourceContext {
   Millis retry_patience_ = std::max(Timeouts::kLease, options.wait);
 };
 
+void check_sqs_name(const TrialOptions& options, OptionErrors& errors) {
+  errors.check("sqs", sqs_name_error(options));
+}
+
+Task<> check_sqs_queue(const TrialContext* context, std::string* refusal) {
+  const std::string name = context->options.setting("sqs"), region = aws_region(context->options);
+  AwsEmulator emulator(context->options, context->loop);
+  if (!context->loop.is_ok()) co_return;
+  Fields parameters;
+  parameters["QueueName"] = name;
+  const AwsResponse queue =
+      co_await emulator.forward(sqs_request("GetQueueUrl", parameters, emulator.port(), region));
+  const std::string url = queue ? text_at(Fields::parse(queue->body, nullptr, false), "QueueUrl") : "";
+  if (!url.empty()) *refusal = co_await emulator.refusal_of_queue(url, region);
+}
+
 }  // namespace
 
 const SourceKind Sqs::kKind{
     .sender = {"SQS", "SQS", kSqsPoints},
     .selector = kOptions.front(),
+    .support = &kSupport.front(),
+    .options = kOptions,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "deleted",
@@ -214,6 +235,10 @@ const SourceKind Sqs::kKind{
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<SqsSource>,
     .before_duplicate = ", ends its visibility timeout",
-    .retry_window = kSqsRetryWindow};
+    .retry_window = kSqsRetryWindow,
+    .server_option = "emulator",
+    .obstacle_to_copies = "the copies would share the queues of the SQS emulator",
+    .check_options = check_sqs_name,
+    .refusal_if_occupied = refusal_by<check_sqs_queue>};
 
 }  // namespace ackboard::trial

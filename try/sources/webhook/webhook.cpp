@@ -504,11 +504,23 @@ class WebhookSender : public Source, private SourceContext {
   ConsumerPointer replica_;  // a second process, if this run needs one
 };
 
+void check_webhook_url(const TrialOptions& options, OptionErrors& errors) {
+  if (!options.setting("webhook").empty()) errors.check("webhook", webhook_error(options));
+}
+
+void check_webhook_event(const TrialOptions& options, OptionErrors& errors) {
+  errors.check("headers", EventHeaders(options).error());
+  errors.check(options.setting("final-status").empty() ? "may-refuse" : "final-status",
+               FinalStatuses(options).error);
+}
+
 }  // namespace
 
 const SourceKind Webhook::kKind{
     .sender = {"webhook sender", "the sender", kWebhookPoints},
     .selector = kOptions.front(),
+    .support = &kSupport.front(),
+    .options = kOptions,
     .board_part = "events",
     .board_protocol = "http1",
     .accepted = "accepted",
@@ -518,6 +530,8 @@ const SourceKind Webhook::kKind{
     .payload = "",  // see events_of()
     .make = make_source<WebhookSender>,
     .retry_window = "Stripe retries an event for 3 days, and Shopify for 4 hours.",
-    .retry_hours = 3 * 24};
+    .retry_hours = 3 * 24,
+    .check_options = check_webhook_url,
+    .check_message = check_webhook_event};
 
 }  // namespace ackboard::trial

@@ -31,6 +31,20 @@ struct Webhook {
                  "Whether a payment that a fault makes your endpoint refuse with a final status may have no "
                  "net effect.",
                  OptionSpec::Scope::portable, OptionSpec::Form::flag}};
+  // The second is an endpoint with a background worker.
+  static constexpr std::array kSupport{
+      SourceSupport{.option = "webhook",
+                    .properties = {SourceProperty::responds_to_sender, SourceProperty::sends_events,
+                                   SourceProperty::has_inferred_board},
+                    .supported = {Feature::second_event, Feature::replay},
+                    .needless = {Feature::republish, Feature::batch, Feature::batch_twin},
+                    .limits = {Feature::long_outage, Feature::unreadable}},
+      SourceSupport{.option = "worker",
+                    .properties = {SourceProperty::hands_to_worker, SourceProperty::responds_to_sender,
+                                   SourceProperty::sends_events, SourceProperty::has_inferred_board},
+                    .supported = {Feature::second_event, Feature::replay},
+                    .needless = {Feature::republish, Feature::batch, Feature::batch_twin},
+                    .limits = {Feature::unreadable}}};
   static const SourceKind kKind;
 };
 
