@@ -48,6 +48,15 @@ std::string operation_noun(const TrialAnswer& answer) {
   return has_other_operations(answer) ? "operation at the provider" : "charge";
 }
 
+// A job that its queue still holds has not had its final state yet.
+std::set<Harm> harms_to_tell(const TrialAnswer& answer, const TrialRow& row) {
+  std::set<Harm> harms = row.harms;
+  if (source_has(*answer.source, SourceProperty::hides_deliveries) && !row.was_redelivered &&
+      harms.contains(Harm::no_recovery) && harms.erase(Harm::wrong_state) > 0)
+    harms.insert(Harm::never_accepted);
+  return harms;
+}
+
 // "a duplicate charge or a lost message", for all failed runs in `rows`.
 std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& rows) {
   const std::string noun = operation_noun(answer);
@@ -72,7 +81,7 @@ std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& ro
   std::vector<std::string> words;
   for (const auto& entry : phrases) {
     const auto has_it = [&](const TrialRow& row) {
-      return is_new_failure(row) && row.harms.contains(entry.first);
+      return is_new_failure(row) && harms_to_tell(answer, row).contains(entry.first);
     };
     if (std::any_of(rows.begin(), rows.end(), has_it)) words.emplace_back(entry.second);
   }

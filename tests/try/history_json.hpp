@@ -42,7 +42,7 @@ struct nlohmann::adl_serializer<ackboard::trial::RowValues> {
 namespace ackboard::trial {
 
 // Enumerators are saved as numbers, so a new one goes at the end of its enum. So does a new job library.
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Moment, kind, job, count)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Moment, kind, job, count, others)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TrialFault, action, moment, order)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoryLine, at, kind, moment, request, is_read)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(QueueStep, is_of_library, is_deferred, stores_job, moves_job,

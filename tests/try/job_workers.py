@@ -200,6 +200,14 @@ class Store(Installed):
 class Sidekiq(Library, Trials):
     repeat = "cut after the commit of job 1"
 
+    def test_a_job_with_only_the_number_of_its_row_gets_the_right_cause(self):
+        for form, fault, cause in [("fixed", "kill after the commit", "The job is added after the commit"),
+                                   ("broken", "kill after the commit", "Sidekiq removes the job from Redis"),
+                                   ("sound", "kill after the answer", "Sidekiq removes the job from Redis")]:
+            with self.subTest(form):
+                self.trial(None, FAIL, f"a lost mail.*Cause: {cause}", "--horizon", "3min", "--fault", f"{fault} of job 1",
+                           command="notice.json", FORM=form, LATENCY="0.3")
+
 
 @needs("""which mariadb-install-db && php -r 'require "Illuminate/Queue/autoload.php"; PDO::MYSQL_ATTR_FOUND_ROWS;'""")
 class Laravel(Library, Trials):

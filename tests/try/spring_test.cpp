@@ -98,7 +98,7 @@ TEST_CASE("Spring's files are read from a jar, and a damaged jar has none") {
   shop.options.command = {"sh", "-c", "exec java -jar " + folder + "/shop.jar"};
   CHECK(shop.variable(kUrl).ends_with("/shop_test?b=c"));
   // Spring Boot can put a launch script before the archive.
-  REQUIRE(works("(echo '#!/bin/sh'; cat " + folder + "/shop.jar) > " + folder + "/launched.jar"));
+  REQUIRE(works("(echo '#!/bin/sh' | cat - " + folder + "/shop.jar > " + folder + "/launched.jar)"));
   shop.options.command = {"java", "-jar", folder + "/launched.jar"};
   CHECK(shop.variable(kUrl).ends_with("/shop_test?b=c"));
   shop.options.command = {"java", "-jar", folder + "/damaged.jar"};

@@ -134,7 +134,7 @@ bool source_has(const SourceKind& source, SourceProperty property) {
 std::optional<ServiceId> service_of(const TrialOptions& options, MomentKind point,
                                     std::optional<ServiceId> named) {
   if (named) return named;
-  if (is_publish(point) || point == MomentKind::batch_entry || point == MomentKind::unnamed_entry ||
+  if (is_publish(point) || named_form_of(point) == MomentKind::batch_entry ||
       point == MomentKind::broker_commit)
     return support_of(options).publishes_to;
   const Party party = party_at(point);

@@ -70,17 +70,14 @@ struct InjectionPoint {
   bool has_connection = true;        // otherwise there is nothing to cut
 
   // The same point for a request that names no payment.
-  [[nodiscard]] constexpr InjectionPoint unnamed(MomentKind other_kind, std::string_view other_name) const {
+  [[nodiscard]] constexpr InjectionPoint unnamed(MomentKind other_kind,
+                                                 std::optional<PointFaults> other_faults = {}) const {
     InjectionPoint other = *this;
     other.kind = other_kind;
-    other.name = other_name;
+    other.faults = other_faults.value_or(faults);
     return other;
   }
 };
-
-constexpr InjectionPoint unnamed_publish_point(const InjectionPoint& publish) {
-  return publish.unnamed(MomentKind::unnamed_publish, "at the unnamed publish");
-}
 
 struct Participant {
   std::string_view title, peer;  // its name in a diagram, and in a sentence

@@ -29,6 +29,7 @@ const std::vector<KnownQueue>& known_queues() {
                      each.at("advice").get<Values>(), each.value("leases_by_worker", false),
                      each.value("recovers_by_chance", false), each.value("source", ""), names("parts")});
       all.back().arguments = names("arguments");
+      all.back().pops_for_good = each.value("pops_for_good", false);
     }
     return all;
   }();

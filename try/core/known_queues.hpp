@@ -19,6 +19,7 @@ struct KnownQueue {
   std::string source;
   Names parts;
   Names arguments{};
+  bool pops_for_good = false;
 
   [[nodiscard]] bool is_job(const RowValues& row) const;
 };

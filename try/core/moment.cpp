@@ -34,10 +34,30 @@ std::string repetition(const Moment& moment, const InjectionPoint& point) {
   const Party party = party_at(moment.kind);
   const bool is_store = party != Party::source && party != party_at(MomentKind::charged);
   const std::string noun(is_store ? point.name.substr(point.name.rfind(' ') + 1) : "time");
-  return moment.count > 1 ? " (the " + ordinal(moment.count) + " " + noun + ")" : "";
+  return moment.number() > 1 ? " (the " + ordinal(moment.number()) + " " + noun + ")" : "";
+}
+
+std::string name_at(const TrialFault& fault, std::string when, std::uint32_t number) {
+  if (number > 1) when.insert(when.find("the ") + 4, ordinal(number) + " ");
+  std::string name(action_words(fault.action).name);
+  if (!fault.order.empty()) name += " " + fault.order;
+  if (fault.order.empty() || !is_extra(fault.action)) name += " " + when;
+  return name + " of job " + std::to_string(fault.moment.job);
 }
 
 }  // namespace
+
+Moment count_step(MomentKind kind, std::uint32_t job, std::map<MomentKind, std::uint32_t>& seen) {
+  Moment moment{kind, job, ++seen[kind]};
+  const MomentKind point = named_form_of(kind);
+  for (const auto& [other, steps] : seen) {
+    // A response has the number of its request, although such a read has no point at its response.
+    const bool lacks_response =
+        point == MomentKind::called && named_form_of(other) == MomentKind::calling && is_unnamed_read(other);
+    if ((other != kind && named_form_of(other) == point) || lacks_response) moment.others += steps;
+  }
+  return moment;
+}
 
 Crossing crossing_of(const Moment& moment, const SourceKind& source) {
   const InjectionPoint& point = point_of(moment.kind, source);
@@ -48,15 +68,25 @@ Crossing crossing_of(const Moment& moment, const SourceKind& source) {
 
 std::string fault_name(const std::vector<TrialFault>& faults, const SourceKind& source) {
   std::string name;
-  for (const auto& [action, moment, order] : faults) {
-    std::string when(point_of(moment.kind, source).name);
-    if (moment.count > 1) when.insert(when.find("the ") + 4, ordinal(moment.count) + " ");
-    name.append(name.empty() ? "" : ", then ").append(action_words(action).name);
-    if (!order.empty()) name += " " + order;
-    if (order.empty() || !is_extra(action)) name += " " + when;
-    name += " of job " + std::to_string(moment.job);
+  for (const TrialFault& fault : faults) {
+    const std::string when(point_of(fault.moment.kind, source).name);
+    name.append(name.empty() ? "" : ", then ").append(name_at(fault, when, fault.moment.number()));
   }
   return name;
+}
+
+std::string former_fault_name(const TrialFault& fault) {
+  using enum MomentKind;
+  static const std::map<MomentKind, std::string> points{
+      {unnamed_query, "before the unnamed write"},          {unnamed_read, "at the unnamed query"},
+      {unnamed_calling, "before the unnamed request"},      {unnamed_called, "after the unnamed request"},
+      {unnamed_redis_read, "at the unnamed read"},          {unnamed_script, "at the unnamed script"},
+      {unnamed_writing, "before the unnamed SQLite write"}, {unnamed_lookup, "at the unnamed lookup"},
+      {unnamed_api_read, "at the unnamed API lookup"},      {unnamed_publish, "at the unnamed publish"},
+      {unnamed_entry, "at the unnamed batch entry"},        {unnamed_http, "at the unnamed HTTP request"},
+      {unnamed_aws, "at the unnamed AWS request"}};
+  const auto point = points.find(fault.moment.kind);
+  return point == points.end() ? "" : name_at(fault, point->second, fault.moment.count);
 }
 
 std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKind& source,

@@ -7,10 +7,12 @@
 
 #include <compare>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 namespace ackboard::trial {
@@ -36,36 +38,57 @@ enum class MomentKind : std::uint8_t {
   aws_requested,   // the consumer calls another AWS service than SQS, which may respond with an error
   http_requested,  // the consumer sends an HTTP request to a proxied service, which may respond with an error
   batch_entry,     // a batch of messages is on its way to a broker that may reject single entries
-  // A queue worker's steps that name no payment. They are counted apart, so that fault names keep their
-  // numbers.
+  // An `unnamed_` kind is a step that names no payment, at the point that named_form_of() gives.
   unnamed_query,
   unnamed_calling,
   unnamed_called,
   unnamed_writing,
   aws_item,  // a batch or a transaction is on its way to an AWS service that may reject one of its items
-  // Reads that name no payment, at the database and at the provider.
   unnamed_read,
   unnamed_lookup,
   broker_commit,  // the consumer asks its broker to commit a transaction with published messages
-  // Like `published`, `batch_entry`, `http_requested` and `aws_requested`, for a request that names no
-  // payment.
   unnamed_publish,
   unnamed_entry,
   unnamed_http,
   unnamed_aws,
-  // Reads that name no payment and have no point above, as in a background worker.
   unnamed_redis_read,
   unnamed_api_read,
-  unnamed_script,  // a queue library's script that may add a job, and has no point above
+  unnamed_script,  // a queue library's script that may add a job
 };
 
-inline bool is_publish(MomentKind kind) {
-  return kind == MomentKind::published || kind == MomentKind::unnamed_publish;
+// The point whose name and numbers a kind shares.
+constexpr MomentKind named_form_of(MomentKind kind) {
+  using enum MomentKind;
+  switch (kind) {
+    case unnamed_query:
+    case unnamed_read:
+      return queried;
+    case unnamed_calling:
+    case unnamed_redis_read:
+    case unnamed_script:
+      return calling;
+    case unnamed_called:
+      return called;
+    case unnamed_writing:
+      return writing;
+    case unnamed_lookup:
+    case unnamed_api_read:
+      return looked_up;
+    case unnamed_publish:
+      return published;
+    case unnamed_entry:
+      return batch_entry;
+    case unnamed_http:
+      return http_requested;
+    case unnamed_aws:
+      return aws_requested;
+    default:
+      return kind;
+  }
 }
 
-inline bool is_sqlite_write(MomentKind kind) {
-  return kind == MomentKind::writing || kind == MomentKind::unnamed_writing;
-}
+inline bool is_publish(MomentKind kind) { return named_form_of(kind) == MomentKind::published; }
+inline bool is_sqlite_write(MomentKind kind) { return named_form_of(kind) == MomentKind::writing; }
 
 // A cache may answer such a read, so no wait depends on it. An HTTP write has its effect at a later point.
 inline bool is_unnamed_read(MomentKind kind) {
@@ -76,19 +99,26 @@ inline bool is_unnamed_read(MomentKind kind) {
 }
 
 // Whether only its time ties such a step to a payment, so that it could also be a rare heartbeat.
-inline bool is_unnamed_step(MomentKind kind) {
-  return kind == MomentKind::unnamed_query || kind == MomentKind::unnamed_calling ||
-         kind == MomentKind::unnamed_called || kind == MomentKind::unnamed_writing ||
-         kind == MomentKind::unnamed_publish || kind == MomentKind::unnamed_entry || is_unnamed_read(kind);
-}
+inline bool is_unnamed_step(MomentKind kind) { return named_form_of(kind) != kind; }
 
+// A cache or a heartbeat changes how many steps name no payment. So that a fault still hits its own step in
+// another run, `count` counts each kind apart. A user sees only number(), which counts all steps of a point.
 struct Moment {
   MomentKind kind = MomentKind::delivered;
-  std::uint32_t job = 1;    // from 1
-  std::uint32_t count = 1;  // it is the n-th of its kind for this job
+  std::uint32_t job = 1;     // from 1
+  std::uint32_t count = 1;   // it is the n-th of its kind for this job
+  std::uint32_t others = 0;  // earlier steps of other kinds at the same point
 
-  friend auto operator<=>(const Moment&, const Moment&) = default;
+  [[nodiscard]] std::uint32_t number() const { return count + others; }
+
+  friend auto operator<=>(const Moment& one, const Moment& other) {
+    return std::tie(one.kind, one.job, one.count) <=> std::tie(other.kind, other.job, other.count);
+  }
+  friend bool operator==(const Moment& one, const Moment& other) { return std::is_eq(one <=> other); }
 };
+
+// Counts a step in `seen`, which has the earlier steps of that job.
+Moment count_step(MomentKind kind, std::uint32_t job, std::map<MomentKind, std::uint32_t>& seen);
 
 // The rows of the table in faults.cpp.
 enum class FaultAction : std::uint8_t {
@@ -208,6 +238,9 @@ ActionWords action_words(FaultAction action);
 
 // "kill after the charge of job 2, then cut before the 2nd charge of job 2". --fault accepts it.
 std::string fault_name(const std::vector<TrialFault>& faults, const SourceKind& source);
+
+// The name in settings from b8bf0e03 or before of a fault at a step without a payment ID, or else nothing.
+std::string former_fault_name(const TrialFault& fault);
 
 // A Moment counts all requests to the provider, but a sentence speaks of one operation.
 struct ToldMoment {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "try/core/known_queues.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -22,6 +24,16 @@ bool is_unlisted_at(const History& history, const Moment& moment) {
   return marked != sights.end() && !history.stores.queue_libraries.empty() && uses_destructive_pop(history) &&
          std::all_of(sights.begin(), marked, [](const Sight& each) { return each.queue.is_of_library; }) &&
          std::ranges::count(sights.begin(), marked, moment.kind, &Sight::kind) >= moment.count;
+}
+
+// The pop of a job that carries only the number of its row names no payment. An idle worker pops it at once.
+bool follows_unnamed_pop(const History& history, const Moment& moment) {
+  const KnownQueue* const library = library_with_jobs(history.stores);
+  const std::vector<Sight>& sights = history.fault_free().jobs.back().sights;
+  const auto push = std::ranges::find_if(sights, [](const Sight& each) { return each.queue.adds_job; });
+  return library != nullptr && library->pops_for_good && push != sights.end() &&
+         uses_destructive_pop(history) &&
+         std::ranges::count(sights.begin(), push + 1, moment.kind, &Sight::kind) < moment.count;
 }
 
 }  // namespace
@@ -58,7 +70,8 @@ bool is_stored_during_work(const std::vector<Sight>& sights) {
 // write.
 bool is_popped_at(const History& history, const Moment& moment) {
   const std::vector<Job>& jobs = history.fault_free().jobs;
-  if (!was_popped(jobs.back())) return is_unlisted_at(history, moment);
+  if (!was_popped(jobs.back()))
+    return is_unlisted_at(history, moment) || follows_unnamed_pop(history, moment);
   if (precedes_pop(jobs.back().sights, moment)) return false;
   if (!is_stored_during_work(jobs.back().sights) || party_at(moment.kind) == Party::source) return true;
   std::uint32_t count = 0;

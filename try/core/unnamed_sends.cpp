@@ -36,16 +36,15 @@ Job* owner_of_send(Run& run, const std::function<bool(const Job&)>& lacks_it) {
 }
 
 void drop_unnamed_messages(Run& run, const std::function<bool(const Sight&)>& is_dropped) {
-  std::map<Moment, Moment> renamed;  // of the messages that stay
+  std::map<Moment, Moment> renamed;  // of the steps that stay
   for (Job& job : run.jobs) {
-    std::map<MomentKind, std::uint32_t> old_counts;
+    std::map<MomentKind, std::uint32_t> old_counts, new_counts;
     std::erase_if(job.seen, [](const auto& each) { return is_unnamed_message(each.first); });
     for (Sight& sight : std::exchange(job.sights, {})) {
-      if (is_unnamed_message(sight.kind)) {
-        const Moment old{sight.kind, job.number, ++old_counts[sight.kind]};
-        if (is_dropped(sight)) continue;
-        renamed[old] = {sight.kind, job.number, ++job.seen[sight.kind]};
-      }
+      const Moment old = count_step(sight.kind, job.number, old_counts);
+      if (is_unnamed_message(sight.kind) && is_dropped(sight)) continue;
+      if (is_unnamed_message(sight.kind)) ++job.seen[sight.kind];
+      renamed[old] = count_step(sight.kind, job.number, new_counts);
       job.sights.push_back(std::move(sight));
     }
   }

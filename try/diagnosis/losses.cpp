@@ -152,8 +152,7 @@ std::string advice_on_dropped_error(const Symptom& seen) {
   };
   if (seen.makes(Move::fail) && std::ranges::any_of(seen.answer.sights, is_refused_job))
     return "When Redis refuses a new job, let that error lead to a retry. Add the job in your handler, not "
-           "in "
-           "a link or callback.";
+           "in a link or callback.";
   if (seen.answer.uses_celery) return retry;
   if (seen.ends_at(MomentKind::aws_item))
     return "After a batch, check UnprocessedItems, UnprocessedKeys, FailedEntryCount or Failed. A canceled "

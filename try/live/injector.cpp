@@ -116,7 +116,7 @@ void Injector::learn_from_baseline(MomentKind point, const Job& job, const Conne
 // selects the same step as in a new process.
 void Injector::count_warm_up_steps(Job& job, const Sight& next) {
   for (const Sight& step : warm_up_steps().left_out_before(job, next)) {
-    recorder.run_of(job).moments.push_back({step.kind, job.number, ++job.seen[step.kind]});
+    recorder.run_of(job).moments.push_back(count_step(step.kind, job.number, job.seen));
     job.sights.push_back(step);
   }
 }
@@ -181,7 +181,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   }
   Sight sight = request != nullptr ? *request : Sight{point};
   if (run.is_reused && job->number == 1) count_warm_up_steps(*job, sight);
-  const Moment moment{point, job->number, ++job->seen[point]};
+  const Moment moment = count_step(point, job->number, job->seen);
   if (run.is_baseline()) learn_from_baseline(point, *job, *connection);
   // The first run cannot tell yet whether such a message is a heartbeat.
   if (!is_unnamed_read(point) &&

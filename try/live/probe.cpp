@@ -89,8 +89,8 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
   const bool is_before = point == MomentKind::committing || point == MomentKind::calling ||
                          is_sqlite_write(point) || point == MomentKind::unnamed_calling ||
                          point == MomentKind::unnamed_query;
-  const bool is_after = point == MomentKind::committed || point == MomentKind::called ||
-                        point == MomentKind::written || point == MomentKind::unnamed_called;
+  const bool is_after = point == MomentKind::committed || named_form_of(point) == MomentKind::called ||
+                        point == MomentKind::written;
   const bool has_states = std::ranges::any_of(supervisor_.commands(), &EffectCommand::is_state);
   const bool reads_start = !std::exchange(has_started_, true) && has_states;
   has_seen_write_ = has_seen_write_ || is_after;

@@ -15,7 +15,7 @@ namespace ackboard::trial {
 namespace {
 
 bool is_response(MomentKind kind) {
-  return kind == MomentKind::called || kind == MomentKind::unnamed_called || kind == MomentKind::committed ||
+  return named_form_of(kind) == MomentKind::called || kind == MomentKind::committed ||
          kind == MomentKind::written;
 }
 

@@ -27,8 +27,7 @@ std::string python_package_of(const CodeLine& frame) {
 }
 
 bool is_sql_step(MomentKind kind) {
-  return kind == MomentKind::queried || kind == MomentKind::unnamed_query ||
-         kind == MomentKind::unnamed_read || kind == MomentKind::committing;
+  return named_form_of(kind) == MomentKind::queried || kind == MomentKind::committing;
 }
 
 // Requests are related if they have one subject: a table, or else the whole request. BEGIN has none.

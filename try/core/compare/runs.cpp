@@ -47,8 +47,7 @@ bool may_write_later(const History& history) {
   const auto only_reads_later = [](const Job& job) {
     const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(), [](const Sight& each) {
       return !each.queue.is_of_library && each.kind != MomentKind::connecting &&
-             each.kind != MomentKind::looked_up && each.kind != MomentKind::unnamed_lookup &&
-             each.kind != MomentKind::unnamed_api_read && each.durability != Durability::read;
+             named_form_of(each.kind) != MomentKind::looked_up && each.durability != Durability::read;
     });
     return last != job.sights.rend() && last->kind == MomentKind::settled &&
            job.work_after_ack() < Timeouts::kRelaySign;

@@ -309,23 +309,23 @@ class EvidenceFinder {
       row_.clues[Clue::unlisted_job] = place;
       lines_.show("Left in " + place + ": the job, whose ID is in no list");
     }
-    if (const auto request = omitted_job_addition(history_, job_);
-        request && fate == QueueFate::none && !options_.setting("worker").empty())
-      row_.clues[Clue::unadded_job] = *request;
     const auto is_of_library = [&](const auto& each) {
       return each.first.name == place && library_of(history_.stores, each.first).has_value();
     };
     if (fate == QueueFate::waiting && !history_.stores.queue_libraries.empty() &&
         std::ranges::none_of(history_.stores.places, is_of_library))
       row_.clues[Clue::row_without_task] = place;
+    const bool has_no_task = fate == QueueFate::none || row_.clues.contains(Clue::row_without_task);
+    if (const auto request = omitted_job_addition(history_, job_);
+        request && has_no_task && !options_.setting("worker").empty())
+      row_.clues[Clue::unadded_job] = *request;
     if (fate == QueueFate::given_up) row_.clues[Clue::failed_job] = place;
     if (fate == QueueFate::taken) row_.clues[Clue::taken_job] = place;
     if (fate == QueueFate::given_up || fate == QueueFate::taken)
       lines_.show("Left in " + place + ": the job, as " +
                   (fate == QueueFate::taken ? "taken by a worker" : "failed"));
     if (run_.faults.empty()) return;
-    if (fate == QueueFate::none && is_popped_at(history_, run_.faults.back().moment))
-      row_.clues[Clue::unstored_job];
+    if (has_no_task && is_popped_at(history_, run_.faults.back().moment)) row_.clues[Clue::unstored_job];
     const bool is_delayed =
         run_.is_serial() && !run_.needs_restart() && !run_.makes(Move::fail) && !run_.makes(Move::cut);
     if (is_delayed && kind_of(run_.faults.back().action).has_moves() && !options_.setting("worker").empty() &&

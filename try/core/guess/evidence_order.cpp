@@ -156,7 +156,7 @@ bool adds_job_before_commit(const std::vector<Sight>& sights) {
                           sight.durability != Durability::read);
     // An unknown library adds its job to a list, a sorted set or a stream, perhaps in a script.
     const bool is_push =
-        (sight.kind == MomentKind::called || sight.kind == MomentKind::unnamed_called) &&
+        named_form_of(sight.kind) == MomentKind::called &&
         std::ranges::any_of(std::array{"PUSH ", "ZADD ", "XADD ", "EVAL"},
                             [&](const char* each) { return boost::icontains(sight.operation, each); });
     const bool is_stored =

@@ -127,7 +127,7 @@ bool retries_request(const History& history, const Run& run) {
 // A whole trial also has the faults at the payment's own requests, but --fault has only this one.
 void doubt_fault_at_start(const History& history, const Run& run, TrialAnswer& answer) {
   if (history.traits.charges_name_jobs || !run.is_serial() || run.faults.size() != 1) return;
-  const auto [kind, job, count] = run.faults.front().moment;
+  const auto [kind, job, count, others] = run.faults.front().moment;
   if (job != 1 || (kind != MomentKind::requested && kind != MomentKind::charged)) return;
   const std::string& operation = sight_at(run, {MomentKind::requested, job, count}).operation;
   if (!operation.empty() && std::ranges::count(history.baseline.sights, operation, &Sight::operation) == 0)

@@ -14,30 +14,14 @@ bool can_pause_at(const InjectionPoint& point) {
          point.kind == MomentKind::looked_up;
 }
 
-// The point whose --skip also covers this one.
-std::optional<MomentKind> named_form_of(MomentKind point) {
-  constexpr std::array kForms{std::pair(MomentKind::unnamed_read, MomentKind::queried),
-                              std::pair(MomentKind::unnamed_lookup, MomentKind::looked_up),
-                              std::pair(MomentKind::unnamed_publish, MomentKind::published),
-                              std::pair(MomentKind::unnamed_entry, MomentKind::batch_entry),
-                              std::pair(MomentKind::unnamed_http, MomentKind::http_requested),
-                              std::pair(MomentKind::unnamed_redis_read, MomentKind::calling),
-                              std::pair(MomentKind::unnamed_script, MomentKind::calling),
-                              std::pair(MomentKind::unnamed_api_read, MomentKind::looked_up),
-                              std::pair(MomentKind::unnamed_aws, MomentKind::aws_requested)};
-  for (const auto& [unnamed, named] : kForms) {
-    if (unnamed == point) return named;
-  }
-  return std::nullopt;
-}
-
-bool is_in_skip_list(const TrialOptions& options, const std::string& fault) {
+// Only the entries that contain `word` count.
+bool is_in_skip_list(const TrialOptions& options, const std::string& fault, std::string_view word = "") {
   const std::string list = options.setting("skip");
   for (std::string_view rest = list; !rest.empty();) {
     rest.remove_prefix(std::min(rest.find_first_not_of(", \t\r\n"), rest.size()));
     const std::string_view start = rest.substr(0, rest.find(','));
     rest.remove_prefix(start.size());
-    if (!start.empty() && fault.starts_with(start)) return true;
+    if (!start.empty() && start.find(word) != start.npos && fault.starts_with(start)) return true;
   }
   return false;
 }
@@ -47,7 +31,8 @@ bool skips_fault(const TrialOptions& options, const SourceKind& source, const Tr
   const auto skips = [&](FaultAction action) {
     const Moment moment =
         is_extra(action) && action != fault.action ? Moment{kind_of(action).named_at} : fault.moment;
-    return is_in_skip_list(options, fault_name({{action, moment}}, source));
+    return is_in_skip_list(options, fault_name({{action, moment}}, source)) ||
+           is_in_skip_list(options, former_fault_name({action, moment}), "unnamed");
   };
   if (skips(fault.action) || (kind.skipped_with && skips(*kind.skipped_with))) return true;
   if (kind.form_of &&
@@ -55,10 +40,6 @@ bool skips_fault(const TrialOptions& options, const SourceKind& source, const Tr
           options, source,
           {*kind.form_of, is_extra(*kind.form_of) ? Moment{kind_of(*kind.form_of).named_at} : fault.moment}))
     return true;
-  if (const std::optional<MomentKind> named = named_form_of(fault.moment.kind))
-    return skips_fault(options, source, {fault.action, {*named, fault.moment.job}});
-  if (kind.makes(Move::fail) && fault.moment.kind == MomentKind::unnamed_calling)
-    return skips_fault(options, source, {fault.action, {MomentKind::calling, fault.moment.job}});
   // A rival is both a duplicate and a race.
   if (kind.makes(Move::send_rival))
     return skips(FaultAction::twin) ||

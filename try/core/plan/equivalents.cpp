@@ -7,7 +7,7 @@ namespace {
 
 // A kill before the next event cannot stop these requests, and no later event confirms them.
 bool is_unconfirmed_write(MomentKind kind) {
-  return is_publish(kind) || kind == MomentKind::unnamed_entry || kind == MomentKind::batch_entry ||
+  return is_publish(kind) || named_form_of(kind) == MomentKind::batch_entry ||
          kind == MomentKind::broker_commit;
 }
 

@@ -142,11 +142,11 @@ void add_interruptions(const Choices& choices, const TrialFault& plain, Stage st
   const bool is_reordered = plain.action == FaultAction::sequence_order;
   const std::vector<ListedPoint> points = listed_points(choices, *run);
   if (is_reordered && (points.empty() || points.back().message != run->waves.size())) return;
-  std::map<std::pair<std::size_t, MomentKind>, std::uint32_t> counts;
+  std::map<std::size_t, std::map<MomentKind, std::uint32_t>> counts;  // by message
   for (const auto& [point, message] : points) {
     if (is_reordered && message > 1) break;
     const MomentKind at = point.moment.kind;
-    const Moment in_message{at, 1, ++counts[{message, at}]};
+    const Moment in_message = count_step(at, 1, counts[message]);
     for (const auto& [action, alone] : kInterruptions) {
       if (kind_of(action).stage != stage || !choices.allows(kind_of(action), point) ||
           choices.is_skipped(choices.schedule_of({{alone, in_message}})))

@@ -29,7 +29,7 @@ constexpr InjectionPoint kAwsRequestPoint{MomentKind::aws_requested,
                                           kAwsErrors};
 
 constexpr std::array kAwsPoints{
-    kAwsRequestPoint, kAwsRequestPoint.unnamed(MomentKind::unnamed_aws, "at the unnamed AWS request"),
+    kAwsRequestPoint, kAwsRequestPoint.unnamed(MomentKind::unnamed_aws),
     InjectionPoint{MomentKind::aws_item, PointFaults::none, "at the AWS item",
                    "for one item of a batch or transaction for {}", "The call has a list of items for {}",
                    "items for {}", false, kAwsItemErrors}};

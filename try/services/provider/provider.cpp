@@ -41,13 +41,16 @@ constexpr InjectionPoint kApiLookupPoint{MomentKind::looked_up,
                                          false,
                                          kApiLookupErrors};
 
+constexpr InjectionPoint kLookupPoint{MomentKind::looked_up,
+                                      PointFaults::none,
+                                      "at the lookup",
+                                      "when it looked up {} at the provider",
+                                      "Your consumer looks up {} at the provider",
+                                      "look up {}",
+                                      false,
+                                      kLookupErrors};
 constexpr std::array kProviderPoints{
-    InjectionPoint{MomentKind::looked_up, PointFaults::none, "at the lookup",
-                   "when it looked up {} at the provider", "Your consumer looks up {} at the provider",
-                   "look up {}", false, kLookupErrors},
-    InjectionPoint{MomentKind::unnamed_lookup, PointFaults::none, "at the unnamed lookup",
-                   "when it sent the provider a lookup for {}",
-                   "Your consumer sends the provider a lookup for {}", "lookup for {}", false, kLookupErrors},
+    kLookupPoint, kLookupPoint.unnamed(MomentKind::unnamed_lookup),
     InjectionPoint{MomentKind::requested, PointFaults::kill_child, "before the charge",
                    "after it requested the charge for {} but before the provider made it",
                    "Your consumer asks the provider to charge {}", "charge {}", false, kChargeErrors,
@@ -56,7 +59,7 @@ constexpr std::array kProviderPoints{
                    "after the provider charged {} but before the response arrived",
                    "The provider sends its response for {}", "response for {}", true, kGatewayErrors,
                    "after the provider charged {}"},
-    kApiLookupPoint.unnamed(MomentKind::unnamed_api_read, "at the unnamed API lookup")};
+    kApiLookupPoint.unnamed(MomentKind::unnamed_api_read)};
 
 constexpr std::array kApiPoints{
     kApiLookupPoint, kProviderPoints.back(), kProviderPoints[1],

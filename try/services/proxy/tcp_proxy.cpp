@@ -28,27 +28,31 @@ constexpr InjectionPoint kHttpPoint{MomentKind::http_requested,
                                     false,
                                     kHttpErrors};
 
-constexpr std::array kProxyPoints{
-    InjectionPoint{MomentKind::calling, PointFaults::kill_child, "before the request",
-                   "while its request for {} was in flight", "Your consumer sends a request for {}",
-                   "request for {}", false, kRedisErrors, "when it sent a request for {}"},
-    InjectionPoint{MomentKind::called, PointFaults::kill_child, "after the request",
-                   "after the server executed its request for {} but before the response arrived",
-                   "The server sends its response for {}", "response for {}", true},
-    kHttpPoint,
-    kHttpPoint.unnamed(MomentKind::unnamed_http, "at the unnamed HTTP request"),
-    InjectionPoint{MomentKind::unnamed_redis_read, PointFaults::none, "at the unnamed read",
-                   "when it sent a request for {}", "Your consumer sends a request for {}", "request for {}",
-                   false, kRedisErrors},
-    InjectionPoint{MomentKind::unnamed_script, PointFaults::none, "at the unnamed script",
-                   "when it added a job for {}", "Your consumer adds a job for {}", "new job for {}", false,
-                   kRedisErrors},
-    InjectionPoint{MomentKind::unnamed_calling, PointFaults::kill_child, "before the unnamed request",
-                   "while its request for {} was in flight", "Your consumer sends a request for {}",
-                   "request for {}", false, kRedisErrors, "when it sent a request for {}"},
-    InjectionPoint{MomentKind::unnamed_called, PointFaults::kill_child, "after the unnamed request",
-                   "after the server executed its request for {} but before the response arrived",
-                   "The server sends its response for {}", "response for {}", true}};
+constexpr InjectionPoint kCallingPoint{MomentKind::calling,
+                                       PointFaults::kill_child,
+                                       "before the request",
+                                       "while its request for {} was in flight",
+                                       "Your consumer sends a request for {}",
+                                       "request for {}",
+                                       false,
+                                       kRedisErrors,
+                                       "when it sent a request for {}"};
+constexpr InjectionPoint kCalledPoint{
+    MomentKind::called,
+    PointFaults::kill_child,
+    "after the request",
+    "after the server executed its request for {} but before the response arrived",
+    "The server sends its response for {}",
+    "response for {}",
+    true};
+constexpr std::array kProxyPoints{kCallingPoint,
+                                  kCalledPoint,
+                                  kHttpPoint,
+                                  kHttpPoint.unnamed(MomentKind::unnamed_http),
+                                  kCallingPoint.unnamed(MomentKind::unnamed_redis_read, PointFaults::none),
+                                  kCallingPoint.unnamed(MomentKind::unnamed_script, PointFaults::none),
+                                  kCallingPoint.unnamed(MomentKind::unnamed_calling),
+                                  kCalledPoint.unnamed(MomentKind::unnamed_called)};
 
 class AnyProxy : public Service, private ServiceContext {
  public:

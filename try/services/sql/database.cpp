@@ -41,26 +41,28 @@ constexpr std::array kQueryErrors{
                  .kind = ErrorKind::deadlock}};
 constexpr std::array kCommitErrors{ServiceError{.trace = "The database rolls back: serialization failure."}};
 
+constexpr InjectionPoint kQueryPoint{MomentKind::queried,
+                                     PointFaults::none,
+                                     "at the query",
+                                     "when it sent a database query for {}",
+                                     "Your consumer sends a database query for {}",
+                                     "query for {}",
+                                     false,
+                                     kQueryErrors};
 constexpr std::array kDatabasePoints{
     InjectionPoint{MomentKind::connecting, PointFaults::none, "at the connection",
                    "when it connected to the database for {}",
                    "Your consumer connects to the database for {}", "connect for {}", false,
                    kConnectionErrors},
-    InjectionPoint{MomentKind::queried, PointFaults::none, "at the query",
-                   "when it sent a database query for {}", "Your consumer sends a database query for {}",
-                   "query for {}", false, kQueryErrors},
+    kQueryPoint,
     InjectionPoint{MomentKind::committing, PointFaults::kill_child, "before the commit",
                    "while its commit for {} was in flight", "Your consumer asks the database to commit {}",
                    "commit {}", false, kCommitErrors},
     InjectionPoint{MomentKind::committed, PointFaults::kill_child, "after the commit",
                    "after the database committed {} but before the confirmation arrived",
                    "The database commits {}", "committed {}", true},
-    InjectionPoint{MomentKind::unnamed_query, PointFaults::kill_child, "before the unnamed write",
-                   "when it sent a database write for {}", "Your consumer sends a database write for {}",
-                   "write for {}", false, kQueryErrors},
-    InjectionPoint{MomentKind::unnamed_read, PointFaults::none, "at the unnamed query",
-                   "when it sent a database query for {}", "Your consumer sends a database query for {}",
-                   "query for {}", false, kQueryErrors}};
+    kQueryPoint.unnamed(MomentKind::unnamed_query, PointFaults::kill_child),
+    kQueryPoint.unnamed(MomentKind::unnamed_read)};
 
 std::string unknown_database_error(const std::string& given) {
   const std::string scheme = DatabaseAddress(given).scheme,

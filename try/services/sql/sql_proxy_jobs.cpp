@@ -55,7 +55,7 @@ void SqlProxy::note_library(SqlLink& link, const SqlText& text, bool writes_job)
   const StoreCatalog& stores = history.stores;
   bool is_of_library = false, touches_jobs = false;
   const std::set<std::string> names =
-      stores.queue_libraries.empty() ? std::set<std::string>() : names_in_sql(text);
+      stores.queue_libraries.empty() ? std::set<std::string>() : names_in_sql(text.statements);
   for (const FoundQueue& queue : stores.queue_libraries) {
     if (std::ranges::count(options.pairs("proxy"), queue.store, &std::pair<std::string, std::string>::first) >
         0)
@@ -81,7 +81,7 @@ void SqlProxy::note_library(SqlLink& link, const SqlText& text, bool writes_job)
 Job* SqlProxy::job_of_unnamed_read(const SqlLink& link, const SqlText& text) {
   const bool is_own = (text.query.reads || text.query.writes_unseen) && !link.statement.is_of_library &&
                       !is_housekeeping(text.statements) &&
-                      std::ranges::none_of(names_in_sql(text), is_default_queue_name);
+                      std::ranges::none_of(names_in_sql(text.statements), is_default_queue_name);
   return is_own || link.notifies ? reads_.job_of(*link.client->consumer, text.form, link.job, loop.now())
                                  : nullptr;
 }
@@ -108,7 +108,7 @@ void SqlProxy::record_outside_writes(SqlLink& link, const SqlText& text) {
       link.database = boost::erase_all_copy(statement.back(), "\"");
     std::vector<TableName> names = written_tables(statement);
     if (names.empty() && text.query.writes_unseen && read_query(boost::join(statement, " ")).writes_unseen &&
-        std::ranges::none_of(names_in_sql(text), is_default_queue_name))
+        std::ranges::none_of(names_in_sql(text.statements), is_default_queue_name))
       names.push_back({"", "(function)"});
     for (const TableName& name : names) {
       const std::string place = outside_place(link, name);

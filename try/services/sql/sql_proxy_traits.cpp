@@ -26,7 +26,7 @@ void SqlProxy::note_time_conditions(const SqlLink& link, const SqlText& text) {
       const std::string name = column.name.substr(0, kLongestColumn);
       if (traits.aged_columns.size() < kMostColumns) traits.aged_columns.insert(name);
       if (!column.age_s || !traits.aged_columns.contains(name) || link.run().is_next_day) continue;
-      if (!names) names = names_in_sql(text);
+      if (!names) names = names_in_sql(text.statements);
       for (const auto& [place, info] : history.stores.places) {
         if (!names->contains(boost::to_lower_copy(place.name))) continue;
         double& least = traits.column_ages[place].emplace(name, *column.age_s).first->second;

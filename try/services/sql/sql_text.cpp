@@ -322,9 +322,9 @@ std::string statement_name(std::string_view sql) {
   return statements.empty() || !is_sql_name(statements[0][0]) ? "" : statements[0][0].substr(0, 64);
 }
 
-std::set<std::string> names_in_sql(const SqlText& text) {
+std::set<std::string> names_in_sql(const std::vector<SqlTokens>& statements) {
   std::set<std::string> names;
-  for (const SqlTokens& words : text.statements) {
+  for (const SqlTokens& words : statements) {
     for (std::size_t i = 0; i < words.size(); ++i) {
       if (words[i].front() == '\'') continue;
       names.insert(unquoted_name(words[i]));

@@ -63,7 +63,7 @@ std::string unquoted_name(std::string token);
 // `words` has a space before and after each word.
 bool is_among(const std::string& word, std::string_view words);
 
-// The words of a text that can name a table or a function, also with their schemas.
-std::set<std::string> names_in_sql(const SqlText& text);
+// The words that can name a table or a function, also with their schemas.
+std::set<std::string> names_in_sql(const std::vector<SqlTokens>& statements);
 
 }  // namespace ackboard::trial

@@ -22,15 +22,21 @@ namespace {
 constexpr std::array kSqliteErrors{
     ServiceError{"The database stays locked until the busy timeout of your consumer ends (SQLITE_BUSY)."}};
 
+constexpr InjectionPoint kWritingPoint{MomentKind::writing,
+                                       PointFaults::kill_child,
+                                       "before the SQLite write",
+                                       "before it wrote to SQLite for {}",
+                                       "Your consumer starts to write to SQLite for {}",
+                                       "write {}",
+                                       false,
+                                       kSqliteErrors,
+                                       "when it began to write to SQLite for {}",
+                                       false};
 constexpr std::array kSqlitePoints{
-    InjectionPoint{MomentKind::writing, PointFaults::kill_child, "before the SQLite write",
-                   "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
-                   "write {}", false, kSqliteErrors, "when it began to write to SQLite for {}", false},
+    kWritingPoint,
     InjectionPoint{MomentKind::written, PointFaults::kill, "after the SQLite commit",
                    "right after SQLite committed {}", "SQLite commits {}", "committed {}", true},
-    InjectionPoint{MomentKind::unnamed_writing, PointFaults::kill_child, "before the unnamed SQLite write",
-                   "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
-                   "write {}", false, kSqliteErrors, "when it began to write to SQLite for {}", false}};
+    kWritingPoint.unnamed(MomentKind::unnamed_writing)};
 
 // With a rollback journal, a writer locks the reserved byte first, and the shared bytes to commit. With a
 // write-ahead log, it locks one byte of the log's index.

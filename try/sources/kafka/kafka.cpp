@@ -44,7 +44,7 @@ constexpr std::array kKafkaPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the fetch", "while it was fetching {}",
                    "Your consumer fetches {}", "{}", true},
     kProducePoint,
-    unnamed_publish_point(kProducePoint),
+    kProducePoint.unnamed(MomentKind::unnamed_publish),
     InjectionPoint{MomentKind::broker_commit, PointFaults::duplicate, "before the transaction commit",
                    "after it sent the commit of its Kafka transaction for {} but before Kafka received it",
                    "Your consumer commits its Kafka transaction for {}", "commit transaction of {}"},

@@ -28,7 +28,7 @@ constexpr std::array kLambdaPoints{
                    "while {} was being delivered", "Lambda invokes your handler with {}", "{}", true},
     kSqsPublishPoint,
     kSqsEntryPoint,
-    unnamed_publish_point(kSqsPublishPoint),
+    kSqsPublishPoint.unnamed(MomentKind::unnamed_publish),
     kSqsUnnamedEntryPoint,
     InjectionPoint{MomentKind::acknowledged, PointFaults::kill, "before the acknowledgment",
                    "after it finished {} but before Lambda recorded the success",

@@ -27,7 +27,7 @@ constexpr InjectionPoint kAmqpPublishPoint{
 constexpr std::array kRabbitMqPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the delivery", "while {} was being delivered",
                    "The broker delivers {}", "{}", true},
-    kAmqpPublishPoint, unnamed_publish_point(kAmqpPublishPoint),
+    kAmqpPublishPoint, kAmqpPublishPoint.unnamed(MomentKind::unnamed_publish),
     InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the acknowledgment",
                    "after it acknowledged {} but before the broker received the acknowledgment",
                    "Your consumer acknowledges {}", "acknowledge {}"},

@@ -19,7 +19,7 @@ constexpr std::array kSqsPoints{
                    "SQS delivers {}", "{}", true},
     kSqsPublishPoint,
     kSqsEntryPoint,
-    unnamed_publish_point(kSqsPublishPoint),
+    kSqsPublishPoint.unnamed(MomentKind::unnamed_publish),
     kSqsUnnamedEntryPoint,
     InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the acknowledgment",
                    "after it asked to delete the message of {} but before SQS received the request",

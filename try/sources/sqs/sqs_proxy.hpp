@@ -28,8 +28,7 @@ inline constexpr InjectionPoint kSqsEntryPoint{MomentKind::batch_entry,
                                                "entry for {}",
                                                false,
                                                kSqsEntryErrors};
-inline constexpr InjectionPoint kSqsUnnamedEntryPoint =
-    kSqsEntryPoint.unnamed(MomentKind::unnamed_entry, "at the unnamed batch entry");
+inline constexpr InjectionPoint kSqsUnnamedEntryPoint = kSqsEntryPoint.unnamed(MomentKind::unnamed_entry);
 inline constexpr std::string_view kSqsRetryWindow =
     "SQS can redeliver a message for 4 days by default, and for at most 14.";
 
