@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "io/text/unit_text.hpp"
 #include "try/kinds.hpp"
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
@@ -9,7 +10,6 @@
 #include "try/services/sql/script_command.hpp"
 #include "try/sources/message/body.hpp"
 #include "try/sources/message/captured.hpp"
-#include "try/sources/message/properties.hpp"
 #include "try/sources/message/sequence.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sources/webhook/final_statuses.hpp"
@@ -51,8 +51,13 @@ std::string expand_celery_task(TrialOptions& options) {
 
 // The sources that take --message check its names themselves.
 std::string message_error(const TrialOptions& options) {
-  if (!source_has(options, SourceProperty::has_message_properties)) {
-    if (std::string error = message_option_error(options, {}); !error.empty()) return error;
+  if (!options.setting("message").empty() && !source_has(options, SourceProperty::has_message_properties)) {
+    std::vector<std::string> flags;
+    for (const SourceSupport& source : Sources::supports()) {
+      if (source.properties.contains(SourceProperty::has_message_properties))
+        flags.push_back("--" + std::string(source.option));
+    }
+    return "--message applies only to " + listed(flags);
   }
   if (!has_binary_payload(options) || !source_has(options, SourceProperty::carries_only_text)) return "";
   return "the payload is binary, but --" + std::string(support_of(options).option) + " carries only text";

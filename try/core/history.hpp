@@ -153,6 +153,7 @@ struct FaultSchedule : Workload {
   [[nodiscard]] bool ends_keys() const {
     return !faults.empty() && kind_of(faults[0].action).workload == WorkloadKind::after_expiry;
   }
+  [[nodiscard]] bool runs_again() const { return starts_with(FaultAction::second_run); }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
   [[nodiscard]] bool is_lockstep() const { return starts_with(FaultAction::lockstep); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }

@@ -8,13 +8,6 @@
 #include "try/core/net/trial_time.hpp"
 
 namespace ackboard::trial {
-namespace {
-
-bool runs_again(const TrialFault& fault) {
-  return kind_of(fault.action).workload == WorkloadKind::second_run;
-}
-
-}  // namespace
 
 Elapsed TimerExecutor::next_time(Elapsed origin, Elapsed earliest) const {
   return earliest + ((origin - earliest) % period_ + period_) % period_;
@@ -25,8 +18,8 @@ Elapsed TimerExecutor::next_period(Elapsed earliest) const {
 }
 
 bool TimerExecutor::needs_second_instance(const Run& run) const {
-  const auto needs_it = [](const TrialFault& each) { return makes_copy(each.action) || runs_again(each); };
-  return options.replicas != 1 && std::ranges::any_of(run.faults | std::views::drop(run.hits), needs_it);
+  return options.replicas != 1 && ((run.runs_again() && run.hits == 0) ||
+std::ranges::any_of(run.faults | std::views::drop(run.hits), makes_copy, &TrialFault::action));
 }
 
 bool TimerExecutor::launch(Run& run, Job& job) {
@@ -113,13 +106,13 @@ Task<bool> TimerExecutor::until_end(Run& run) {
   }
   if (std::exchange(awaits_second_, false)) co_await tick_second_instance(run, job);
   // The fault "second run" is the tick of a second instance, as soon as the first one has done the work.
-  while (std::ranges::any_of(run.faults, runs_again) && run.hits == 0 && second_ && trial_now() < end_) {
+  while (run.runs_again() && run.hits == 0 && second_ && trial_now() < end_) {
     const std::optional<Elapsed> steps = co_await until_steps(process_, end_);
     if (!steps) break;
     awaits_second_ = unfinished_work(history, run, true) == 0;
     if (awaits_second_) co_return true;
   }
-  if (std::ranges::any_of(run.faults, runs_again) && second_ && !second_->is_dead && !has_second_ticked_)
+  if (run.runs_again() && second_ && !second_->is_dead && !has_second_ticked_)
     run.has_lost_replica = true;
   co_return co_await live_until(run, end_);
 }

@@ -4,26 +4,12 @@
 
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
-#include "try/kinds.hpp"
 
 namespace ackboard::trial {
-namespace {
-
-std::string sources_with_properties() {
-  std::vector<std::string> flags;
-  for (const SourceSupport& source : Sources::supports()) {
-    if (source.properties.contains(SourceProperty::has_message_properties))
-      flags.push_back("--" + std::string(source.option));
-  }
-  return listed(flags);
-}
-
-}  // namespace
 
 std::string message_option_error(const TrialOptions& options, const std::vector<std::string_view>& names) {
   for (const auto& [name, value] : options.pairs("message")) {
     if (std::ranges::count(names, name) > 0) continue;
-    if (names.empty()) return "--message applies only to " + sources_with_properties();
     const std::string nearest = nearest_name(name, names);
     return "--message has no " + name + " for this source. " +
            (nearest.empty() ? "It has " + listed({names.begin(), names.end()})
