@@ -214,7 +214,8 @@ Elapsed Skipper::step_between_ticks(const std::set<Elapsed>& deadlines, Elapsed 
   const Elapsed now = trial_now();
   std::set<Elapsed> kept;
   for (const Elapsed each : deadlines) {
-    if (each > now && (each - now > usual || last_deadlines_.contains(each))) kept.insert(each);
+    const bool is_ending = each <= now && now - each < kLongestSkip;  // its thread is about to wake
+    if ((each > now || is_ending) && (each - now > usual || last_deadlines_.contains(each))) kept.insert(each);
   }
   last_deadlines_ = kept;
   if (kept.empty() || *kept.begin() - now > usual) return usual;
@@ -283,6 +284,8 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
                               : is_alone_ ? silence / 5
                                           : std::min(silence / 20, longest);
     Elapsed step = std::min(step_to(waits.first_deadline, overshoot), end - trial_now());
+    // A tick may have begun since the look, and its deadline is then missing from the waits.
+    if (own_timer && !sleepers.are_still()) continue;
     if (own_timer) step = step_between_ticks(waits.deadlines, step);
     busy_process_ = waits.blocked;
     if (waits.blocked != 0 || step <= Elapsed(0)) {

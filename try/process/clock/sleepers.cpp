@@ -171,8 +171,8 @@ void Sleepers::find_threads() {
   std::erase_if(threads_, [&](const auto& each) { return !std::ranges::binary_search(threads, each.first); });
 }
 
-// Only a thread that has run can have started another one, and then the machine's last ID has changed. That
-// ID is read last, because a thread may start another one and fall asleep during the look.
+// Only a thread that has run can have started another one, and then the machine's last ID has changed. A new
+// thread gets that ID before /proc lists it, so a search counts only if no thread ran around it.
 bool Sleepers::look(bool is_thorough) {
   constexpr std::size_t kStateReach = 48;  // the ID, and the name in parentheses
   bool is_still = !threads_.empty();
@@ -200,10 +200,14 @@ bool Sleepers::look(bool is_thorough) {
     is_still = false;
   }
   if (!is_still) {
-    const std::string load = load_.read(), last_id = load.substr(load.rfind(' ') + 1);
-    if (std::exchange(last_id_, last_id) != last_id) find_threads();
+    const std::string load = load_.read();
+    last_id_ = load.substr(load.rfind(' ') + 1);
+    if (last_id_ != id_when_still_) find_threads();
   }
-  if (is_still && is_thorough) offset_when_still_ = skipped_time;
+  if (is_still && is_thorough) {
+    offset_when_still_ = skipped_time;
+    id_when_still_ = last_id_;
+  }
   return is_still;
 }
 

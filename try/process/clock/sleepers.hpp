@@ -90,7 +90,7 @@ class Sleepers {
   pid_t busy_ = 0;
   std::optional<Elapsed>
       offset_when_still_;  // the skipped time, if the last look was thorough and found no change
-  std::string last_id_;    // of any thread on this machine
+  std::string last_id_, id_when_still_;  // of any thread on this machine
   std::map<pid_t, Process> processes_;
   std::map<pid_t, Thread> threads_;
 };
