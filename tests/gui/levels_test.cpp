@@ -36,7 +36,7 @@ TEST_CASE("every level has the fingerprints of the command, untouched and solved
     play.open(place, session);
     CHECK(session.board(0).playback.report().fingerprint ==
           fingerprint_of_command(level_files()[place].text, kUntouched));
-    CHECK_FALSE(session.board(0).playback.report().met);
+    CHECK(session.board(0).playback.report().met == !level.untouched.expect_miss);
     session.change(variant_file(level.solution, level.name, level.summary, level.seed), "the solution");
     REQUIRE(session.problems().empty());
     CHECK(session.board(0).playback.report().fingerprint ==

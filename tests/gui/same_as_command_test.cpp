@@ -179,6 +179,11 @@ TEST_CASE("the start of every level has the counts and causes of ackboard explai
     stage.end();
     const std::string& headline = stage.outcome().headline;
     INFO(level.name << ": " << headline);
+    check_marks(stage.scene(), explained);
+    if (!level.untouched.expect_miss) {
+      CHECK(stage.run().playback.report().met);
+      continue;
+    }
     const std::string expected = level.name == "the-lost-update"        ? "A lost update"
                                  : level.name == "the-older-event-wins" ? "The plan has a stale value"
                                  : level.name == "paid-or-canceled"     ? "Ben’s order was canceled"
@@ -187,7 +192,6 @@ TEST_CASE("the start of every level has the counts and causes of ackboard explai
                                      : expected_headline(explained, level.untouched.board);
     CHECK((expected.empty() ? headline.starts_with("Too ") || headline.ends_with("but a goal is violated.")
                             : headline.starts_with(expected)));
-    check_marks(stage.scene(), explained);
     const std::vector<std::string> causes = causes_of(explained, level.untouched.board);
     CHECK_FALSE(stage.why().empty());
     for (const Telling& told : stage.why()) {

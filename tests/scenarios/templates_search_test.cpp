@@ -6,6 +6,7 @@
 
 #include "io/files/embedded.hpp"
 #include "io/scenario/scenario.hpp"
+#include "io/text/older_names.hpp"
 #include "sim/measure_kind.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
@@ -38,7 +39,7 @@ TEST_CASE("single faults violate exactly the goals that each variant of a templa
     for (const Variant& variant : read.scenario.value().variants) {
       CAPTURE(path, variant.name);
       std::set<std::string> expected;
-      for (const MeasureKind* measure : variant.search_expected_misses) expected.emplace(measure->name);
+      for (const MeasureKind* measure : variant.search_expected_misses) expected.emplace(report_name(*measure));
       if (expected.contains("lost_writes") && variant.board.outcomes.empty())
         expected.emplace("applied");  // a lost job is not applied
       const Answer search =

@@ -163,7 +163,8 @@ class Wording(InFolder):
         (self.folder / "consumer.py").write_text(WALLET)
         output = self.trial(1, "--contract", '{"effects": {"wallets.balance": 999}}', *TRIAL,
                             fault="related after the answer of job 1")
-        self.assertIn("Cause: A customer's second payment overwrites wallets.balance, or skips it.", output)
+        # Both payments have the same amount, so the run cannot tell an overwrite from a skipped payment.
+        self.assertRegex(output, "wallets.balance changed by 999 instead of 1998.* Cause: No known cause")
         self.assertNotIn("--skip", output)
 
     def test_the_result_omits_no_table(self):
@@ -194,7 +195,7 @@ class Exercises(InFolder):
     def test_a_cause_does_not_deny_a_replayed_charge(self):
         subprocess.run([ACKBOARD, "levels", "exercise", "half-done", "--out", "."], cwd=self.folder,
                        check=True, capture_output=True)
-        self.assertIn("Cause: The redelivery stops when the provider replays its response to /v1/charges.",
+        self.assertIn("Cause: The redelivery is skipped, although the provider never executed one of its requests.",
                       self.trial(1, "trial.json", fault="kill after the charge of job 1"))
 
     def test_a_transfer_before_a_decline_is_no_charge(self):
@@ -238,8 +239,10 @@ class Exercises(InFolder):
         self.solution("charged-once", ".rowcount", "")
         output = self.trial(1, "trial.json", fault="next day before the answer of job 1")
         self.assertIn("SQLite commits payment 1 (the 2nd commit): insert into ledger.", output)
-        self.assertIn("Cause: The record in processed does not stop a repeat", output)
+        self.assertIn("Cause: No known cause", output)  # this run alone cannot rule out an expired record
         self.assertNotIn("review", output)
+        self.assertIn("Cause: The record in processed does not stop a repeat",
+                      self.trial(1, "trial.json", fault="kill before the answer of job 1"))
 
 
 if __name__ == "__main__":

@@ -80,7 +80,8 @@ class Limits(Trials):
 
     def test_a_restart_that_keeps_exiting_fails(self):
         self.trial(1, "notes_work exits", *CRASH)
-        self.assertEqual(self.report["causes"][0]["cause"], "Your consumer keeps exiting after the fault.")
+        self.assertEqual(self.report["causes"][0]["cause"],
+                         "After the fault, each new process of your consumer exits.")
 
     def test_a_consumer_that_cannot_start_again_blames_no_fault(self):
         for status, fault in ((1, "early event at the delivery of job 1"), (3, CRASH[1])):
