@@ -39,7 +39,8 @@ TEST_CASE("single faults violate exactly the goals that each variant of a templa
     for (const Variant& variant : read.scenario.value().variants) {
       CAPTURE(path, variant.name);
       std::set<std::string> expected;
-      for (const MeasureKind* measure : variant.search_expected_misses) expected.emplace(report_name(*measure));
+      for (const MeasureKind* measure : variant.search_expected_misses)
+        expected.emplace(report_name(*measure));
       if (expected.contains("lost_writes") && variant.board.outcomes.empty())
         expected.emplace("applied");  // a lost job is not applied
       const Answer search =

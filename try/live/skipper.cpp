@@ -215,7 +215,8 @@ Elapsed Skipper::step_between_ticks(const std::set<Elapsed>& deadlines, Elapsed 
   std::set<Elapsed> kept;
   for (const Elapsed each : deadlines) {
     const bool is_ending = each <= now && now - each < kLongestSkip;  // its thread is about to wake
-    if ((each > now || is_ending) && (each - now > usual || last_deadlines_.contains(each))) kept.insert(each);
+    if ((each > now || is_ending) && (each - now > usual || last_deadlines_.contains(each)))
+      kept.insert(each);
   }
   last_deadlines_ = kept;
   if (kept.empty() || *kept.begin() - now > usual) return usual;

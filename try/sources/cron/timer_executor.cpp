@@ -18,8 +18,9 @@ Elapsed TimerExecutor::next_period(Elapsed earliest) const {
 }
 
 bool TimerExecutor::needs_second_instance(const Run& run) const {
-  return options.replicas != 1 && ((run.runs_again() && run.hits == 0) ||
-std::ranges::any_of(run.faults | std::views::drop(run.hits), makes_copy, &TrialFault::action));
+  return options.replicas != 1 &&
+         ((run.runs_again() && run.hits == 0) ||
+          std::ranges::any_of(run.faults | std::views::drop(run.hits), makes_copy, &TrialFault::action));
 }
 
 bool TimerExecutor::launch(Run& run, Job& job) {
@@ -112,8 +113,7 @@ Task<bool> TimerExecutor::until_end(Run& run) {
     awaits_second_ = unfinished_work(history, run, true) == 0;
     if (awaits_second_) co_return true;
   }
-  if (run.runs_again() && second_ && !second_->is_dead && !has_second_ticked_)
-    run.has_lost_replica = true;
+  if (run.runs_again() && second_ && !second_->is_dead && !has_second_ticked_) run.has_lost_replica = true;
   co_return co_await live_until(run, end_);
 }
 
