@@ -92,7 +92,7 @@ class Checkout(Case):
 
 
 class OneCustomer(Case):
-    settings, race = "plans/one-customer.json", ("--fault", "race at the 4th query of job 1")
+    settings, race = "plans/one-customer.json", ("--fault", "race at the 7th query of job 1")
 
     def test_two_payments_lose_an_extension(self):
         earlier = self.check_listed("plans-2.1.6", "race", "plans_userplan.expire", "missing",
@@ -174,7 +174,7 @@ class Miniflux(Case):
     def test_entries_are_stored_unprocessed_after_a_failed_read(self):
         # Without a contract, a column that is named like a duration only makes the trial inconclusive.
         problem, = self.trial("miniflux", FAIL, "--contract", "{}", "--horizon", "4min",
-                              "--fault", "fail at the 4th unnamed query of job 1")["problems"]
+                              "--fault", "fail at the 5th query of job 1")["problems"]
         self.check(problem, "entries.reading_time", "wrong", "processor/processor.go:30")
         self.assertEqual(problem["cause"], "Your consumer goes on with other values after an error.")
 

@@ -147,7 +147,7 @@ class Unlisted(Installed):
         self.assertNotRegex(entries, "(?i)django.q|dbos|taskiq")
 
     def test_results_are_a_stated_guess(self):
-        self.fault(self.DJANGO_Q, "fail at the unnamed query", PASS, "django_q_task is the state of your queue")
+        self.fault(self.DJANGO_Q, "fail at the 4th query", PASS, "django_q_task is the state of your queue")
 
     def test_the_guess_never_overrides_a_contract(self):
         text = self.fault(self.DJANGO_Q, "republish after the acknowledgment", FAIL, "django_q_task",
@@ -175,7 +175,7 @@ class FollowUp(Installed):
 
     def test_dramatiq(self):
         self.check("--enqueue 'python3 follow_up.py {id}' -- dramatiq follow_up -p 1",
-                   "fail at the unnamed script of job 1: payment 1 never written to booked")
+                   "fail before the request of job 1: payment 1 never written to booked")
 
     def test_bullmq(self):
         self.check("--enqueue 'node follow_up.cjs {id}' -- node follow_up.cjs", "Redis refuses a new job")

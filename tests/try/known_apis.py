@@ -199,7 +199,7 @@ class Routes(Trials):
 
     def test_a_lookup_without_a_payment_id_gets_an_error(self):
         price, transfer = stripe("prices/price_1Ackboard", None), stripe("transfers", {"amount": 5}, KEY)
-        self.sends(PASS, price, transfer, fault="fail at the unnamed lookup", options=["--event", "invoice.paid"],
+        self.sends(PASS, price, transfer, fault="fail at the lookup", options=["--event", "invoice.paid"],
                    says=["responds with status 500"])
 
     def test_a_decline_has_the_form_of_the_api(self):
@@ -314,16 +314,20 @@ class Shop(Trials):
 
 class Steps(Shop):
     def test_a_read_without_a_payment_id_gets_an_error(self):
-        self.shop(FAIL, "fail at the unnamed query", *handler("adds_bonus", "swallows"), says=["999 instead of 1049"])
+        self.shop(FAIL, "fail at the query", *handler("adds_bonus", "swallows"), says=["999 instead of 1049"])
 
-    def test_the_other_queries_keep_their_names(self):
-        self.shop(PASS, "fail at the unnamed query", *handler("adds_bonus", "raises"))
-        self.shop(PASS, "fail at the query", *handler("adds_bonus", "swallows"))
-        self.shop(ERROR, "fail at the unnamed query", "--skip", "fail at the query", *handler("adds_bonus", "swallows"))
+    def test_all_queries_share_one_numbering(self):
+        self.shop(PASS, "fail at the query", *handler("adds_bonus", "raises"))
+        self.shop(PASS, "fail at the 2nd query", *handler("adds_bonus", "swallows"), says=["(the 2nd query): insert"])
+
+    def test_a_stored_skip_keeps_the_former_name_of_a_query_without_a_payment_id(self):
+        words = "--skip", "fail at the unnamed query", *handler("adds_bonus", "swallows")
+        self.shop(ERROR, "fail at the query", *words)
+        self.shop(PASS, "fail at the 2nd query", *words)
 
     @needs(f"which mariadb-install-db && {sys.executable} -c 'import pymysql'")
     def test_a_locking_read_gets_a_deadlock(self):
-        self.trial(FAIL, "deadlock at the unnamed query", "--database", self.site.mysql(TABLES),
+        self.trial(FAIL, "deadlock at the 2nd query", "--database", self.site.mysql(TABLES),
                    *handler("locks_wallet"), says=["repeat the whole transaction"])
 
     def loses(self, statement, *options):

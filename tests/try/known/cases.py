@@ -152,7 +152,7 @@ LOCAL_TIMES = temporary("local_times.sql", "--env", "TZ=JST-9", "--fault", "kill
                         "--horizon", "15min", "--", "python3", "local_times.py")
 POOL = tuple("python3 -m celery -A tasks worker -c 1 --without-mingle --without-gossip".split())
 OWN_REDIS = ("--proxy", "redis=temporary")
-REFUSED_JOB = ("--fault", "fail before the 3rd request of job 1")
+REFUSED_JOB = ("--fault", "fail before the 5th request of job 1")
 
 CASES = {
     "counted": Case(("--webhook", "/w", "--jobs", "1", "--", "python3", "counted.py"), PASS,
@@ -223,9 +223,9 @@ CASES = {
            says=("twin before the unnamed write of job 1", "written to ledger twice")),
     **pair("polled_without_lease", claim("lasting_claim", "kill, cut, fail, republish, batch"),
            says=("twin before the unnamed write of job 1", "written to ledger twice")),
-    **pair("worker_stream", beside_endpoint("stream", "kill after the unnamed request of job 1",
+    **pair("worker_stream", beside_endpoint("stream", "kill after the 3rd request of job 1",
                                             "--proxy", REDIS)),
-    **pair("worker_claim", beside_endpoint("lasting_claim", "replica before the unnamed write of job 1",
+    **pair("worker_claim", beside_endpoint("lasting_claim", "replica at the 2nd query of job 1",
                                            "--database", "jobs.sql"), says=("written to ledger twice",)),
     # Retries that come long after the redelivery.
     **pair("own_retry", own_retry("due"), says=("charged twice",)),
@@ -251,7 +251,7 @@ CASES = {
     **pair("swallowed_setting", member("price"), says=("fail at the 4th unnamed query",)),
     **variants("redis_error", ("--jobs", "1", "--proxy", REDIS, "--webhook", "/hook", "--", "python3", "members.py",
                                "store"), ("maxmemory", "ReadOnly", "Loading", "ExecAbort")),
-    **variants("redis_read", celery_task("reward {id}", "--fault", "fail at the unnamed read of job 1"), ["bonus"]),
+    **variants("redis_read", celery_task("reward {id}", "--fault", "fail before the 4th request of job 1"), ["bonus"]),
     **variants("pool", celery_task("pay {id}"), ["child"], says=("task_reject_on_worker_lost",)),
     "refused_job": Case(celery_task("ship {id}", *REFUSED_JOB), PASS, says=("OOM",)),
     "refused_job:link": Case(celery_task("ship {id} shipments", *REFUSED_JOB), FAIL, says=("refuses a new job",)),

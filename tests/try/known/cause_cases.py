@@ -46,7 +46,7 @@ CASES = {
            says=("inside a transaction", 'Repeated mail: "Thank you"')),
     **pair("unchecked_update", endpoint("conditional_update", "twin at the 2nd query", *ORDER),
            says=("conditional update", r"causes.py:\d+.{0,60}: update orders")),
-    **pair("default_after_error", program("bonuses", "fail at the query", "--cron", *ORDER),
+    **pair("default_after_error", program("bonuses", "fail at the 2nd query", "--cron", *ORDER),
            says=("goes on with other values",)),
     "two_letters": Case(program("letters", "republish after the acknowledgment", "--smtp", "--enqueue",
                                 """psql -qc "insert into letters (address) values ('{id}')" """), FAIL,

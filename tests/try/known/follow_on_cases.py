@@ -16,7 +16,7 @@ CASES = {
     "batch_message": Case(batch_announcer(), PASS, says=("stands for a whole batch",), is_quick=False),
     "batch_message_in_one_fault": Case(batch_announcer("--fault", "batch after the offset commit of job 1"), PASS,
                                        says=("stands for a whole batch",)),
-    "batch_message:bug": Case(batch_announcer("--fault", "fail at the unnamed publish of job 1"), FAIL,
+    "batch_message:bug": Case(batch_announcer("--fault", "fail at the publish of job 1"), FAIL,
                               says=("a lost message",)),
     **pair("encoded_follow_up", follow_ups("--compare", "jobs"), says=("jobs",)),
     "encoded_follow_up:original": Case(follow_ups("--compare", "jobs"), FAIL, says=("jobs",)),
