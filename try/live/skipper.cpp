@@ -63,9 +63,12 @@ Elapsed time_for_long_steps(const TrialOptions& options, const History& history,
 }
 
 // To the consumer, a step past its first deadline is a short pause of its process. Allowing that for a part
-// of the silence so far keeps the number of steps low.
+// of the silence so far keeps the number of steps low. A long poll that has already lasted minutes, if there
+// is any, can likewise end some seconds late.
 Elapsed step_to(Elapsed deadline, Elapsed pause) {
-  return std::max(std::min<Elapsed>(deadline - trial_now(), kLongestSkip), pause);
+  const Elapsed now = trial_now();
+  const Elapsed turn_of_servers = std::clamp<Elapsed>((now - last_write_at) / 20, kLongestSkip, kLongestKnownSkip);
+  return std::max(std::min(deadline - now, turn_of_servers), pause);
 }
 
 // The values of the options that name the consumer's servers.

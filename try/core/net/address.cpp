@@ -1,5 +1,7 @@
 #include "try/core/net/address.hpp"
 
+#include "try/core/net/trial_time.hpp"
+
 #include <algorithm>
 
 namespace ackboard::trial {
@@ -59,6 +61,7 @@ Task<ErrorCode> connect_to(tcp::socket& socket, const std::string& host, std::ui
 }
 
 Task<bool> write_bytes(tcp::socket& socket, std::string_view bytes) {
+  last_write_at = trial_now();
   ErrorCode error;
   co_await asio::async_write(socket, asio::buffer(bytes), asio::redirect_error(kAwait, error));
   co_return !error;

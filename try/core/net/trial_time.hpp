@@ -10,6 +10,7 @@
 namespace ackboard::trial {
 
 inline Elapsed skipped_time{0};
+inline Elapsed last_write_at{0};  // of write_bytes(), through which each proxy forwards; on the trial's clock
 
 // A point on the trial's monotonic clock.
 inline Elapsed trial_now() { return std::chrono::steady_clock::now().time_since_epoch() + skipped_time; }
