@@ -51,7 +51,8 @@ Diagnosis unlocked_send(const std::string& what) {
 // `operation` starts with a host of --mock.
 Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& operation) {
   if (seen.answer.mail_like_operations.contains(operation) && !seen.has_second_event()) {
-    if (copies_overlap(seen)) return unlocked_send("the request to " + operation);
+    if (copies_overlap(seen) && seen.shows(Clue::copy_sends))
+      return unlocked_send("the request to " + operation);
     return repeated_call(operation,
                          "Record that the request was sent before any other call or mail, and do not send it "
                          "again on a redelivery.");
@@ -126,7 +127,8 @@ MaybeDiagnosis diagnosis_of_unrecognized_copy(const Symptom& seen) {
 MaybeDiagnosis diagnosis_of_duplicate_mail(const Symptom& seen) {
   constexpr EventKinds kSteps = shown::kDeliveries | shown::kWrites | shown::kSends;
   // A redelivery that is not recognized, or a record by event, is the simpler cause.
-  if (copies_overlap(seen) && (!seen.has_second_event() || seen.passes_with(FaultAction::second_event)))
+  if (copies_overlap(seen) && seen.shows(Clue::copy_sends) &&
+      (!seen.has_second_event() || seen.passes_with(FaultAction::second_event)))
     return unlocked_send("the mail");
   if (seen.row.faults.size() == 1 && (seen.has(FaultAction::race) || seen.has(FaultAction::cross_race)))
     return Diagnosis{"unlocked_send", kSteps,
@@ -259,6 +261,9 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
                          seen.effect() + ".",
                      fix};
   if (!seen.shows(Clue::second_copy)) return std::nullopt;
+  // A check exists, and the restart has made the consumer forget its record.
+  if (seen.makes(Move::kill) && seen.ends_at(MomentKind::acknowledged) && seen.passes_with(FaultAction::cut))
+    return std::nullopt;
   const bool has_task = !seen.answer.queue_library.empty() &&
                         source_has(*seen.answer.source, SourceProperty::responds_to_sender);
   return Diagnosis{

@@ -72,6 +72,11 @@ class StepChooser {
     const bool is_of_place = names_changed_place(row_, line);
     if (line.has_damage || (is_of_place && kind == MomentKind::written)) return Weight::damage;
     if (precedes_fault && !is_extra(row_.faults.front().action)) return Weight::turn;
+    // The fault of one payment may harm only a later one.
+    if (kind == MomentKind::delivered && follows_fault &&
+        line.moment->job != row_.faults.front().moment.job && row_.broken_jobs.size() == 1 &&
+        *row_.broken_jobs.begin() == line.moment->job)
+      return Weight::damage;
     if (kind == MomentKind::delivered) return follows_fault ? Weight::turn : Weight::other;
     // After a crash, an earlier read no longer matters.
     if (is_of_place && line.is_read &&

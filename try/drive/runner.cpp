@@ -299,20 +299,18 @@ class Runner {
     if (!has_early_verdict_) reject_consumer("even without a fault, " + wrong.begin()->second);
   }
 
-  // Such a job is lost if the mail that the options promise has not come. Otherwise its work may only be
-  // invisible. Returns whether the trial ends here.
+  // Returns whether the trial ends here.
   bool judge_early_job() {
-    const std::string loss = early_job_loss(history_);
-    if (loss.empty()) return false;
-    const auto has_mail = [](const Job& job) { return job.mails > 0; };
-    if (options_.setting("smtp").empty() || std::ranges::all_of(history_.fault_free().jobs, has_mail)) {
+    const std::optional<std::string> loss = early_job_loss(options_, history_);
+    if (!loss) return false;
+    if (loss->empty()) {
       history_.traits.assumptions["job before commit"] = {
           "a job has done its work although it ran before its transaction committed", kEarlyJobFix};
       return false;
     }
-    history_.traits.certain_losses["job"] = loss;
+    history_.traits.certain_losses["job"] = *loss;
     has_early_verdict_ = options_.share == nullptr;
-    if (!has_early_verdict_) reject_consumer("even without a fault, " + loss);
+    if (!has_early_verdict_) reject_consumer("even without a fault, " + *loss);
     return true;
   }
 

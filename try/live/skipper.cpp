@@ -67,7 +67,8 @@ Elapsed time_for_long_steps(const TrialOptions& options, const History& history,
 // is any, can likewise end some seconds late.
 Elapsed step_to(Elapsed deadline, Elapsed pause) {
   const Elapsed now = trial_now();
-  const Elapsed turn_of_servers = std::clamp<Elapsed>((now - last_write_at) / 20, kLongestSkip, kLongestKnownSkip);
+  const Elapsed turn_of_servers =
+      std::clamp<Elapsed>((now - last_write_at) / 20, kLongestSkip, kLongestKnownSkip);
   return std::max(std::min(deadline - now, turn_of_servers), pause);
 }
 
@@ -227,7 +228,11 @@ Elapsed Skipper::step_between_ticks(const std::set<Elapsed>& deadlines, Elapsed 
   // stretched. Once the time of the ticks is known, an event comes shortly before each.
   const Elapsed housekeeping = std::chrono::seconds(65), first = *kept.begin();
   const Elapsed least = may_have_own_timer ? housekeeping : std::max(housekeeping, Elapsed(period_) / 10);
-  if (first - last_event_at_ > least) last_event_at_ = first;
+  if (const Elapsed sleep = first - last_event_at_; sleep > least) {
+    if (sleep > longest_sleep_) end_of_longest_sleep = first;
+    longest_sleep_ = std::max(longest_sleep_, sleep);
+    last_event_at_ = first;
+  }
   return first - now;
 }
 

@@ -71,6 +71,7 @@ class Skipper : private TrialContext {
   // The trial begins again when either of these changes.
   bool may_have_own_timer = true;
   std::optional<OwnTimer> own_timer;
+  std::optional<Elapsed> end_of_longest_sleep;  // of a consumer with its own timer, on the trial's clock
 
  private:
   [[nodiscard]] bool is_between_scheduled_runs() const;
@@ -92,7 +93,7 @@ class Skipper : private TrialContext {
   pid_t busy_process_ = 0;        // the last one that kept the clock from a step
   Elapsed time_without_step_{0};  // the real time in pass() since the last step or event
   int holds_ = 0;
-  Elapsed last_step_at_{0};
+  Elapsed last_step_at_{0}, longest_sleep_{0};
   Millis horizon_ = Timeouts::kHorizon;
   Millis period_{0};                                  // --every
   std::set<Elapsed> last_deadlines_;                  // of the consumer, before the last step

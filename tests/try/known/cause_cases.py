@@ -18,6 +18,8 @@ def withdrawal(*options):
     return endpoint("withdrawal", "rate limit before the charge", *options)
 
 
+PLAIN_HOOK = ("--webhook", "/", "--payload", '{"id": "{id}"}')
+
 CASES = {
     "whole_row": Case(("--jobs", "1", "--webhook", "/", "--payload", '{"id": "{id}", "stage": "settled"}',
                        "--older", '{"id": "{id}", "stage": "pending"}',
@@ -33,6 +35,17 @@ CASES = {
                                         "--proxy", "redis=temporary", "--worker", "python3 two_bugs.py worker",
                                         "--", "python3", "two_bugs.py", "early_job"), FAIL,
                               says=("even without a fault, the job for payment 1 ran before its transaction",)),
+    "update_before_commit": Case(temporary("two_bugs.sql", *PLAIN_HOOK, "--proxy", "redis=temporary",
+                                           "--worker", "python3 two_bugs.py worker updates",
+                                           "--", "python3", "two_bugs.py", "early_job"), FAIL,
+                                 says=("even without a fault, .* its write to subscriptions changed no row",)),
+    **pair("mail_in_memory", temporary("two_bugs.sql", *PLAIN_HOOK, "--smtp", "--quick", "--replicas", "1",
+                                       "--", "python3", "two_bugs.py", "remembers_mail"),
+           says=("kill before the answer of job 1",)),
+    "mail_in_other_memory:bug": Case(temporary("two_bugs.sql", *PLAIN_HOOK, "--smtp",
+                                               "--fault", "replica before the mail of job 1",
+                                               "--", "python3", "two_bugs.py", "remembers_mail"), FAIL,
+                                     says=("A redelivery sends the mail again",), never_says=("Take a lock",)),
     "final_duplicate": Case(endpoint("final_status", "cut before the answer", *FINAL), PASS),
     **pair("final_error", endpoint("final_status", "fail at the query", *FINAL), says=("422, which the sender takes",)),
     "retried_error": Case(endpoint("final_status", "fail at the query"), PASS, never_says=("sender retries",)),

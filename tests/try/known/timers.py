@@ -83,7 +83,7 @@ if len(sys.argv) == 2:
 elif sys.argv[1] == "apscheduler":
     from apscheduler.schedulers.blocking import BlockingScheduler
     scheduler = BlockingScheduler()
-    scheduler.add_job(tick, "cron", hour=9)
+    scheduler.add_job(tick, "cron", hour=0, minute=5)  # the first tick comes on the day after the start
     scheduler.start()
 else:
     while True:

@@ -1,4 +1,4 @@
-"""Endpoints whose worst bug is easy to hide. Usage: two_bugs.py HANDLER, or two_bugs.py worker"""
+"""Endpoints whose worst bug is easy to hide. Usage: two_bugs.py HANDLER, or two_bugs.py worker [updates]"""
 import json
 import os
 import smtplib
@@ -7,6 +7,8 @@ import sys
 import time
 from contextlib import closing, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+mailed = set()
 
 
 def postgres(autocommit=True):
@@ -59,11 +61,28 @@ def early_job(message):
         db.commit()
 
 
+def remembers_mail(message):
+    """With $BUG, only the process remembers that the mail was sent."""
+    with postgres(autocommit=False) as db:
+        sql = db.cursor()
+        sql.execute("select pg_advisory_xact_lock(hashtext(%s))", [message["id"]])
+        sql.execute("select 1 from subscriptions where id = %s", [message["id"]])
+        if not (message["id"] in mailed if os.environ.get("BUG") else sql.rowcount):
+            with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"])) as smtp:
+                smtp.sendmail("shop@example.com", message["id"] + "@example.com", "Subject: Welcome\r\n\r\nHello")
+            mailed.add(message["id"])
+        sql.execute("insert into subscriptions values (%s, 'active') on conflict do nothing", [message["id"]])
+        db.commit()
+
+
 def worker():
     while True:
         subscription = queue().brpop("jobs")[1].decode()
         with postgres() as db:
             sql = db.cursor()
+            if sys.argv[2:] == ["updates"]:
+                sql.execute("update subscriptions set status = 'billed' where id = %s", [subscription])
+                continue
             sql.execute("select 1 from subscriptions where id = %s", [subscription])
             if sql.rowcount:
                 with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"])) as smtp:

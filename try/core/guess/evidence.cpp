@@ -257,6 +257,8 @@ class EvidenceFinder {
     if (row_.was_redelivered || count_of(job_.seen, MomentKind::delivered) != 1 ||
         !job_.seen_of_copy.empty() || !run_.is_serial() || may_have_relay(history_))
       row_.clues[Clue::second_copy];
+    if (job_.seen_of_copy.contains(MomentKind::mailing) || job_.seen_of_copy.contains(MomentKind::requested))
+      row_.clues[Clue::copy_sends];
     if (job_.first_rejected_at || (source_has(options_, SourceProperty::pulls_work) && job_.attempts > 2))
       row_.clues[Clue::rejected];
     if (!run_.makes(Move::fail) && !std::ranges::all_of(job_.requests, &std::string::empty, &Request::error))

@@ -42,6 +42,7 @@ enum class Clue : std::uint8_t {
   failed_job,     // a queue library has given the payment's job up; its table
   no_key,         // the repeated request had no idempotency key
   second_copy,    // the payment was delivered more than once
+  copy_sends,     // the second copy sent a mail or a request while the first one was paused
   rejected,       // the consumer rejected a delivery of the payment, or let it come again and again
   own_error,      // a request failed although no fault made it fail
   fault_after_ack,       // the last fault hit a payment that had been acknowledged

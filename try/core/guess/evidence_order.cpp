@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
+#include <span>
 
 namespace ackboard::trial {
 namespace {
@@ -166,21 +167,54 @@ bool adds_job_before_commit(const std::vector<Sight>& sights) {
   return false;
 }
 
-bool drops_job_before_commit(const Job& job) {
-  const auto is_work = [](const Sight& each) { return each.is_of_worker && !each.queue.is_of_library; };
-  const auto is_read = [&](const Sight& each) {
-    return is_work(each) && boost::istarts_with(each.operation, "select");
-  };
-  const auto is_effect = [&](const Sight& each) {
-    return is_work(each) &&
-           (each.kind == MomentKind::mailing || each.kind == MomentKind::requested || is_publish(each.kind) ||
-            (each.kind == MomentKind::queried && each.durability != Durability::read && !is_read(each)));
-  };
+namespace {
+
+bool is_work(const Sight& sight) { return sight.is_of_worker && !sight.queue.is_of_library; }
+
+bool is_statement_of_worker(const Sight& sight) {
+  return is_work(sight) && named_form_of(sight.kind) == MomentKind::queried;
+}
+
+// The steps before the endpoint's last commit.
+std::span<const Sight> before_own_commit(const Job& job) {
   const auto commit = std::find_if(job.sights.rbegin(), job.sights.rend(), [](const Sight& each) {
     return is_own_commit(each) && !each.is_of_worker;
   });
+  return {job.sights.begin(), commit.base()};
+}
+
+}  // namespace
+
+bool drops_job_before_commit(const Job& job) {
+  const auto is_write = [](const Sight& each) {
+    return is_work(each) && each.kind == MomentKind::queried && each.durability != Durability::read &&
+           !boost::istarts_with(each.operation, "select");
+  };
+  // Only a transaction that has changed rows has this point.
+  const auto changes_rows = [](const Sight& each) {
+    return is_work(each) && each.kind == MomentKind::committed;
+  };
+  const auto is_send = [](const Sight& each) {
+    return is_work(each) &&
+           (each.kind == MomentKind::mailing || each.kind == MomentKind::requested || is_publish(each.kind));
+  };
+  const auto has = [&](const auto& test) { return std::ranges::any_of(job.sights, test); };
   return job.in_queue.fate != QueueFate::waiting && adds_job_before_commit(job.sights) &&
-         std::any_of(commit, job.sights.rend(), is_read) && std::ranges::none_of(job.sights, is_effect);
+         std::ranges::any_of(before_own_commit(job), is_statement_of_worker) && !has(is_send) &&
+         !(has(is_write) && has(changes_rows));
+}
+
+std::string table_of_missed_write(const History& history, const Job& job) {
+  for (const auto& [place, info] : history.stores.places) {
+    const auto writes = [&, &table = place](bool is_of_worker) {
+      return std::ranges::any_of(before_own_commit(job), [&](const Sight& each) {
+        return each.kind == MomentKind::queried && each.is_of_worker == is_of_worker &&
+               is_write_of(each, table);
+      });
+    };
+    if (!info.is_key_value && writes(false) && writes(true)) return place.name;
+  }
+  return "";
 }
 
 // Beside a queue library, the work that follows a delivery is that of its worker, unless something polls.

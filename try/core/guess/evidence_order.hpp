@@ -22,8 +22,10 @@ bool is_written_by_later_work(const History& history, const StorePlace& later, c
 std::optional<std::string> omitted_job_addition(const History& history, const Job& job);
 // Whether a job went into another store between a write and its commit.
 bool adds_job_before_commit(const std::vector<Sight>& sights);
-// Whether the worker then read the database before that commit, and did nothing else for the payment.
+// Whether the worker then used the database before that commit, and changed or sent nothing for the payment.
 bool drops_job_before_commit(const Job& job);
+// The table of that transaction to which the worker tried to write before the commit, or an empty string.
+std::string table_of_missed_write(const History& history, const Job& job);
 
 // Whether the requests of the fault-free run leave room for a relay that works on this table.
 bool may_be_relayed(const History& history, const StorePlace& place);

@@ -432,12 +432,15 @@ bool abandons_write(const Job& job) {
   return has_begun && !job.seen.contains(MomentKind::written) && !job.seen.contains(MomentKind::committing);
 }
 
-std::string early_job_loss(const History& history) {
+std::optional<std::string> early_job_loss(const TrialOptions& options, const History& history) {
   const std::vector<Job>& jobs = history.fault_free().jobs;
   const auto job = std::ranges::find_if(jobs, drops_job_before_commit);
-  return job == jobs.end()
-             ? ""
-             : "the job for " + job->name() + " ran before its transaction committed, and sent no mail";
+  if (job == jobs.end()) return std::nullopt;
+  const std::string start = "the job for " + job->name() + " ran before its transaction committed, and ";
+  if (const std::string table = table_of_missed_write(history, *job); !table.empty())
+    return start + "its write to " + table + " changed no row";
+  const auto has_mail = [](const Job& each) { return each.mails > 0; };
+  return options.setting("smtp").empty() || std::ranges::all_of(jobs, has_mail) ? "" : start + "sent no mail";
 }
 
 std::string cause_of_wrong_effects(const History& history) {

@@ -1,8 +1,8 @@
 #include "try/core/net/address.hpp"
 
-#include "try/core/net/trial_time.hpp"
-
 #include <algorithm>
+
+#include "try/core/net/trial_time.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -72,7 +72,12 @@ std::optional<TrialFault> Equivalents::substitute_for(const TrialFault& fault) c
 }
 
 bool Equivalents::follows_durable_step(const Moment& moment) const {
+  // An earlier kill may excuse a repeated mail, so only this one shows whether its record survives a restart.
+  const History& history = choices_.history;
+  const bool may_excuse_repeats =
+      history.fault_free().jobs.back().mails > 0 || !history.traits.repeatable_operations.empty();
   return after_durable_steps_.contains(moment) ||
+         (may_excuse_repeats && moment.kind == MomentKind::acknowledged) ||
          (may_miss_writes(choices_.history) && moment.kind != MomentKind::delivered);
 }
 

@@ -1,6 +1,8 @@
 // A whole trial and --fault choose from the same candidates.
 #include "try/core/plan/planner.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "try/core/judge/checker.hpp"
@@ -13,9 +15,8 @@ namespace {
 
 // "The response" is another name for "the answer".
 std::string canonical_fault(std::string name) {
-  constexpr std::string_view kAlias = "the response";
-  for (std::size_t at = name.find(kAlias); at != name.npos; at = name.find(kAlias))
-    name.replace(at, kAlias.size(), "the answer");
+  boost::replace_all(name, "the response", "the answer");
+  boost::replace_all(name, "the 1st ", "the ");
   return name;
 }
 

@@ -31,7 +31,9 @@ bool ProcessExecutor::may_have_timer(const Run& run) const {
 }
 
 // A program that rests either sleeps within its run, or waits for its next tick. Only time tells which, and
-// the trial then begins again. The tick is the burst of steps that does the work, or else the first one.
+// the trial then begins again. The tick is the burst of steps that does the work, or else the first one. A
+// tick that finds nothing, as when it selects only the work of its own day, may show only as the end of a
+// sleep.
 Task<> ProcessExecutor::look_for_timer(Run& run) {
   const Job& job = run.jobs.front();
   const Elapsed launch = trial_now() - (loop.now() - process_->start.launched_at);
@@ -49,6 +51,7 @@ Task<> ProcessExecutor::look_for_timer(Run& run) {
   const Condition has_exited = [this] { return process_->is_dead; };
   const bool has_passed = co_await pass_until(run, end, has_exited);
   timer.reset();
+  if (!tick) tick = waiter.skipper.end_of_longest_sleep;
   if (!loop.is_ok() || run.skipped == Elapsed(0)) co_return;
   waiter.skipper.may_have_own_timer = false;
   if (has_passed && !process_->is_dead) timer = OwnTimer{launch, tick.value_or(launch + period_)};
