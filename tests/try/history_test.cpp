@@ -140,6 +140,7 @@ TEST_CASE("real trials give the results of the saved histories", "[histories][lo
     if (name.starts_with("webhook")) options.command = {"node", guest_program("endpoint.js")};
     options.command.insert(options.command.end(), entry.second.consumer.begin(), entry.second.consumer.end());
     options.settings["broker"] = broker.url();
+    options.settings["view"] = folder.file("");
     options.environment = {
         {"LEASES", folder.file("")}, {"NOTES", folder.file("")}, {"BOOKS", folder.file("")}};
     if (entry.second.effects == "cat") {
