@@ -117,10 +117,9 @@ std::string nothing_to_compare(const History& history) {
   for (const auto& [place, reason] : history.stores.unread)
     text += " Ackboard could not read " + (place.name.empty() ? "" : place.name + " in ") + place.store +
             " (" + reason + ").";
-  for (const auto& [place, reason] : history.traits.uncompared)
-    text.append(" Ackboard cannot compare ").append(place).append(" (").append(reason).append(").");
   return text +
-         " For any other store, add an --effects command that prints a payment ID and a count on each line.";
+         " A file counts only if each payment creates one or appends a line. For any other store, add an "
+         "--effects command that prints a payment ID and a count on each line.";
 }
 
 bool needs_fault_free_run(const History& history) {
