@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 
 # These defaults come before project(), so that they override CMake's own (-O3) and yield to a preset or a -D.
 if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
@@ -8,6 +8,12 @@ endif()
 
 project(Ackboard VERSION 0.3.0 LANGUAGES CXX
         DESCRIPTION "A deterministic simulator of at-least-once message delivery")
+
+# Emscripten and the cross compiler for ARM64 come from Debian, which has older releases.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
+  message(FATAL_ERROR "Ackboard needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+                      "docs/install.md shows how to get it. Then configure a new build folder.")
+endif()
 
 # A project that adds Ackboard with FetchContent gets only the library.
 option(ACKBOARD_PROGRAMS "Build the programs, and not only the library" ${PROJECT_IS_TOP_LEVEL})
@@ -28,9 +34,10 @@ if(NOT ACKBOARD_PROGRAMS)
   set(ACKBOARD_TESTS OFF)
 endif()
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are no modules, and a scanned file cannot join a unity batch
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 

@@ -7,9 +7,10 @@ channels:
 dependencies:
   # the simulator
   - bash
-  - cxx-compiler >=2
+  - sel(linux): gxx >=16
+  - sel(osx): cxx-compiler >=2
   - sel(linux): binutils
-  - cmake
+  - cmake >=4.4
   - ninja
   - cli11 >=2.5,<3
   - nlohmann_json >=3.12,<4
@@ -42,8 +43,8 @@ dependencies:
   - git
   - jsonschema
   - libxml2
-  - nodejs
+  - nodejs >=26
   - parallel
   - pika
   - postgresql
-  - python
+  - python >=3.15

@@ -86,11 +86,8 @@ if(ACKBOARD_PROGRAMS)
 endif()
 if(ACKBOARD_TESTS)
   ackboard_find_package(Catch2 catch2)
-  # Debian installs Python libraries only for its own interpreter, whichever comes first on PATH.
-  find_program(ACKBOARD_PYTHON python3 HINTS /usr/bin)
-  if(NOT ACKBOARD_PYTHON)
-    ackboard_missing("Python 3" "python3 python3-jsonschema")
-  endif()
+  # `./dev` installs tests/requirements.txt into build/python.
+  find_program(ACKBOARD_PYTHON python3 HINTS "${PROJECT_SOURCE_DIR}/build/python/bin" REQUIRED)
 endif()
 if(ACKBOARD_BENCHMARKS)
   ackboard_find_package(benchmark libbenchmark-dev)

@@ -38,7 +38,8 @@ function(ackboard_target target)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 22)
     target_compile_options(${target} PRIVATE -Wno-c2y-extensions)
   endif()
-  # g++ 12 reports false overlaps and uninitialized values in std::string and std::variant (bugs 105329, 105593, 105651).
+  # g++ 12, the cross compiler for ARM64, reports false overlaps and uninitialized values
+  # in std::string and std::variant (bugs 105329, 105593, 105651).
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
     target_compile_options(${target} PRIVATE -Wno-restrict -Wno-array-bounds -Wno-maybe-uninitialized)
   endif()

@@ -43,7 +43,7 @@ add_test(NAME "every level is a good one" COMMAND ackboard levels check --thread
 set_tests_properties("every level is a good one" PROPERTIES LABELS $<IF:$<BOOL:${ackboard_is_sanitized}>,long,extended-levels>
                      TIMEOUT 7200 ${ackboard_computes} COST 50)
 
-if(ackboard_has_try AND EXISTS /usr/bin/python3)
+if(ackboard_has_try)
   foreach(part Files Outside Dependencies OtherOwners RandomChanges)
     ackboard_script_test("a user's workspace: ${part}" extended-try try/workspace.py $<TARGET_FILE:ackboard> ${part})
     ackboard_script_test("a user's workspace without namespaces: ${part}" extended-try try/without_namespaces.py
@@ -65,7 +65,7 @@ endif()
 ackboard_tests(allocations ackboard_levels)
 add_subdirectory(instructions)
 ackboard_script_test("files and scripts of earlier releases still work" extended-compat compat/check.py $<TARGET_FILE:ackboard>)
-if(ackboard_has_try AND EXISTS /usr/bin/python3)
+if(ackboard_has_try)
   foreach(part Kafka KafkaGroups Lambda Options Namespace)
     ackboard_script_test("the command try: ${part}" extended-try try/sources.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
@@ -216,7 +216,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("try judges 32 generated consumers" long-try-verdicts try/generated_trials.py
                        $<TARGET_FILE:ackboard> --count 32 --temporary)
 endif()
-if(ackboard_has_try AND ackboard_has_player AND EXISTS /usr/bin/python3)
+if(ackboard_has_try AND ackboard_has_player)
   ackboard_script_test("the manual's shell commands run" extended-repository docs/shell_blocks.py "${PROJECT_BINARY_DIR}" quick)
   ackboard_script_test("the manual's slow shell commands run" long docs/shell_blocks.py "${PROJECT_BINARY_DIR}" long)
 endif()

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """each_file.py BUILD OTHER [FILE...]: checks the syntax of each file that the build folder has and the other one lacks.
 
 Only g++ compiles `try`, so this gives those files to g++. BUILD needs only to be configured.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """skips.py REPORT: lists the skipped tests in CTest's JUnit report, and fails if a skip is not expected."""
 import re
 import sys

@@ -1,8 +1,7 @@
-# g++ 12 miscompiles some coroutines, so the packages keep the optimization level that the tests run with.
+# The packages keep the optimization level that the tests run with. The cross compiler for ARM64 miscompiles some coroutines.
 ackboard_library(try EXCEPT process/clock/preload/*.cpp protection/preload/*.cpp
-                 LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers ${SQLite3_LIBRARIES}
+                 LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers SQLite3::SQLite3
                  OPTIMIZE $<$<CONFIG:Release>:-Og>)
-target_include_directories(ackboard_try SYSTEM PUBLIC ${SQLite3_INCLUDE_DIRS})  # CMake 4.3 renamed the imported target
 target_link_libraries(ackboard_try PRIVATE ${ackboard_codecs} yaml::yaml)
 # Many indices depend on what a consumer does. One that is out of range must abort, not decide a verdict.
 target_compile_definitions(ackboard_try PRIVATE _GLIBCXX_ASSERTIONS)

@@ -27,6 +27,9 @@ jobs:
         with: {fetch-depth: 0}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
+      - run: .ci/toolchain
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
       - run: bash .ci/run
 
   # The README's commands on the runner itself, as an ordinary user with sudo.
@@ -36,5 +39,8 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with: {fetch-depth: 0}
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
+      - run: sudo env "PATH=$PATH" .ci/toolchain
       - run: ./dev run scenarios/mini-board.json --id-check both
       - run: ./dev test

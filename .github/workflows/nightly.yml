@@ -31,6 +31,11 @@ jobs:
         with: {fetch-depth: 0}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
+      - run: .ci/toolchain
+      - uses: actions/setup-go@v6
+        with: {go-version: "1.27", cache: false}
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
       - if: ${{ !inputs.stage }}
         run: ./dev test --nightly
       - if: ${{ inputs.stage }}

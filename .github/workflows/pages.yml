@@ -24,6 +24,10 @@ jobs:
       - uses: actions/checkout@v6
         with:
           ref: ${{ inputs.ref }}
+      - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
+      - run: .ci/toolchain
       - run: ./dev web --build
         env:
           # Link previews need the page's absolute address.

@@ -19,6 +19,10 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: bash package/check-tag.sh "$GITHUB_REF_NAME"
+      - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
+      - run: .ci/toolchain
       # Builds the packages, installs each into an empty folder and runs it there.
       - run: ./dev test --stage ${{ matrix.stage }}
       - uses: actions/upload-artifact@v7
@@ -34,7 +38,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: {node-version: 24}
+        with: {node-version: 26}
       - uses: actions/download-artifact@v8
         with: {pattern: "packages-*", merge-multiple: true, path: packages}
       - run: |
@@ -49,12 +53,12 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: {node-version: 24}
+        with: {node-version: 26}
       - uses: actions/download-artifact@v8
         with: {pattern: "packages-*", merge-multiple: true, path: packages}
+      - uses: actions/setup-python@v6
       - run: |
-          sudo apt-get update
-          sudo apt-get install --yes python3-pip python3-pytest
+          pip install pytest
           tests/package/arm64.sh packages
           tests/package/registries.sh packages
           tests/package/release_commands.sh packages
@@ -69,9 +73,8 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with: {pattern: "packages-*", merge-multiple: true, path: packages}
-      # Trusted publishing needs npm 11.5.1 or later, which the current Node 24 has.
       - uses: actions/setup-node@v6
-        with: {node-version: 24, check-latest: true, registry-url: "https://registry.npmjs.org"}
+        with: {node-version: 26, check-latest: true, registry-url: "https://registry.npmjs.org"}
       - run: |
           tar -xOzf packages/ackboard-[0-9]*.tgz package/package.json | grep optionalDependencies ||
             { echo "::error::owns_npm_names is false in package/address.json." && exit 1; }

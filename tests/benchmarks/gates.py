@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Times passing trials with `--quick --jobs 1` beside an older release, one at a time. See docs/performance.md."""
 import argparse
 import os
@@ -31,12 +31,12 @@ class Cost(NamedTuple):
         return f"{self.seconds:.0f} s" + (f" and {self.starts} starts" if self.starts else "")
 
 
-def measure(program, folder, words, programs=Path("/usr"), counts=False, **variables):
+def measure(program, folder, words, programs=Path(sys.prefix), counts=False, **variables):
     """Runs a trial in a copy of a folder of tests/try. The consumer's programs are in `programs`/bin."""
     with tempfile.TemporaryDirectory() as place, tempfile.NamedTemporaryFile(dir="/dev/shm") as counter:
         shutil.copytree(TESTS / Path(folder).parts[0], Path(place, Path(folder).parts[0]))
         counter.truncate(8)
-        environment = dict(os.environ, PATH=f"{programs}/bin:/usr/bin:{PROGRAM_PATH}",
+        environment = dict(os.environ, PATH=f"{programs}/bin:{PROGRAM_PATH}",
                            NODE_PATH=f"{WORKERS}/node_modules", **variables)
         if counts:  # A trial then sees a write to a file, and keeps all its pauses.
             environment["COUNTER"] = counter.name

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Times `ackboard try` against an older release, one trial at a time, and counts the starts of the consumer."""
 import argparse
 import os

@@ -81,7 +81,7 @@ def playground(options):
 
 def trials(options):
     # Debian's Python has the client libraries of the consumers.
-    subprocess.run(["/usr/bin/python3", HERE / "trials.py", options.program, options.older], check=True)
+    subprocess.run(["python3", HERE / "trials.py", options.program, options.older], check=True)
 
 
 def main():

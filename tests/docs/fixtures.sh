@@ -4,8 +4,7 @@ GUESTS=$ROOT/tests/try/guests
 tar -C "$ROOT" --exclude=./build --exclude=./.git --exclude=node_modules -cf - . | tar --no-same-owner -xf -
 mkdir -p build/{release,web} home
 ln -s "$BUILD"/ackboard{,-player,_*_tests} build/release
-# The wrappers of pyenv and of Debian's psql are slow to start.
-PATH=$BUILD:$(printf '%s\n' /usr/lib/postgresql/*/bin | tail -n 1):/usr/bin:$ROOT/build/moto/bin:$PATH
+PATH=$BUILD:$PATH:$ROOT/build/moto/bin
 HOME=$PWD/home
 unset XDG_CONFIG_HOME XDG_DATA_HOME
 

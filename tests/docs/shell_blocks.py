@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs the commands in the manual's shell blocks: shell_blocks.py BUILD_FOLDER quick|long [TEXT OF A COMMAND]
 
 Each command must match one of CASES. The commands of a case run in order in one shell, in a copy of the checkout.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """workflow.py ACKBOARD: runs the shell steps of examples/github-workflow.yml, as an ordinary user in a sample project.
 
 The test must not install or compile anything, so scripts stand in for sudo, pip and `dev ackboard`.
@@ -98,7 +98,7 @@ class Workflow(unittest.TestCase):
         self.assertNotIn("dev ackboard", self.run_job("design", 0))
         self.assertEqual(self.summary.count("Ackboard PASS"), 2)
 
-    @suite.needs("/usr/bin/python3 -c 'import celery, psycopg, redis' && which redis-server")
+    @suite.needs("python3 -c 'import celery, psycopg, redis' && which redis-server")
     def test_a_trial_skips_time_with_the_program_that_a_failed_job_has_cached(self):
         self.assertIn("dev ackboard try", self.run_job("try", 2, {"horizon": "soon"}))
         calls = self.run_job("try", 0)

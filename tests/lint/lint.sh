@@ -4,7 +4,6 @@
 set -euo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.."
 tools=tests/lint/node_modules
-PATH=/usr/bin:$PATH # Debian's shellcheck, flake8 and mypy, whatever else is installed
 
 if (($#)); then
   files=$(printf '%s\n' "$@")
@@ -60,13 +59,14 @@ tidy() {
     xargs -P "$(nproc)" -I {} clang-tidy-22 --quiet --warnings-as-errors='*' \
       --checks='-bugprone-reserved-identifier,clang-diagnostic-reserved*' \
       --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
-      -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem /usr/include/utf8cpp \
+      -std=c++23 --gcc-install-dir="$(dirname "$(g++ -print-libgcc-file-name)")" \
+      -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem /usr/include/utf8cpp \
       -isystem /usr/include/libbson-1.0 -Xclang -fno-cxx-modules -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
       -Wreserved-identifier -DACKBOARD_{VERSION,SOURCE_DIR,BINARY_DIR,COMMAND,PYTHON,FONT_DIR,CODE_FONT_DIR}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }
 }
 
-check shellcheck "$files" '\.(sh|bash)$' shellcheck
+check shellcheck "$files" '\.(sh|bash)$' /usr/bin/shellcheck
 check flake8 "$files" '\.py$' flake8 --max-line-length=120
 check mypy "$source_files" '\.py$' mypy --strict --cache-dir=build/mypy
 check eslint "$files" '\.[cm]?js$' "$tools/.bin/eslint" --config tests/lint/eslint.config.js

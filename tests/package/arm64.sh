@@ -15,7 +15,7 @@ tar -xzf "$packages"/ackboard-*-linux-aarch64.tar.gz --strip-components=1
 gzip -dc share/man/man1/ackboard.1.gz | grep -x '\.SH ACKBOARD TRY' >/dev/null
 # Without --force, npm refuses a package for another processor.
 npm install --silent --offline --force --prefix . "$packages"/ackboard-linux-arm64-*.tgz
-/usr/bin/python3 -m pip install --quiet --no-index --find-links "$packages" --target wheel \
+python3 -m pip install --quiet --no-index --find-links "$packages" --target wheel \
   --platform manylinux2014_aarch64 --only-binary :all: ackboard
 for program in bin/ackboard node_modules/ackboard-linux-arm64/ackboard wheel/bin/ackboard; do
   "${emulator[@]}" "$program" run mini-board.json --format json | node "$root/tests/package/check_mini_board.cjs"

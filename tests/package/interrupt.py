@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Checks that SIGINT stops a trial when standard input is a terminal: interrupt.py ACKBOARD"""
 import os
 import signal

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Compares the license notices with the headers and libraries that a build used: notices_test.py BUILD_FOLDER"""
 import os
 import re

@@ -43,10 +43,10 @@ use node_modules/.bin/ackboard 1
 expect 0 "$root/tests/package/interrupt.py" node_modules/.bin/ackboard
 expect 0 node --test faults.test.cjs
 
-/usr/bin/python3 -m pip install --quiet --root-user-action=ignore --no-index --find-links "$packages" --target wheel ackboard
+python3 -m pip install --quiet --root-user-action=ignore --no-index --find-links "$packages" --target wheel ackboard
 use wheel/bin/ackboard 1
 for notices in {wheel/*.dist-info,node_modules/ackboard-linux-*}/licenses.txt; do grep -qx '==== OpenSSL ====' "$notices"; done
-PATH=$PWD/wheel/bin:$PATH expect 0 /usr/bin/python3 -m pytest test_faults.py
+PATH=$PWD/wheel/bin:$PATH expect 0 python3 -m pytest test_faults.py
 
 sed -i 's/Idempotency-Key/Comment/' app.py
 ACKBOARD_PACKAGE=$(printf '%s\n' "${tarballs[@]}") INPUT_TRY=trial.json GITHUB_STEP_SUMMARY=summary npm_config_offline=true \

@@ -1,8 +1,8 @@
 """Records how concurrent transactions change a balance in a real PostgreSQL.
 
-Needs Debian's postgresql and python3-psycopg2. The script starts its own server on a Unix socket.
+Needs Debian's postgresql, and psycopg2. The script starts its own server on a Unix socket.
 
-    /usr/bin/python3 tests/recorders/record_postgres.py > tests/data/real-postgres.json
+    python3 tests/recorders/record_postgres.py > tests/data/real-postgres.json
 """
 import json
 import os

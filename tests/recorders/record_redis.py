@@ -1,6 +1,6 @@
 """Records how a handler that claims its key with SET NX behaves against a real redis-server.
 
-Needs Debian's redis-server and python3-redis. Each case starts its own server on loopback.
+Needs Debian's redis-server, and redis-py. Each case starts its own server on loopback.
 
     python3 tests/recorders/record_redis.py > tests/data/real-redis.json
 """

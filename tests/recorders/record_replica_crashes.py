@@ -1,8 +1,8 @@
 """Records how many deliveries a real RabbitMQ counts when the replicas of a consumer are killed.
 
-Needs Debian's rabbitmq-server and python3-pika. It starts its own broker on loopback.
+Needs Debian's rabbitmq-server, and pika. It starts its own broker on loopback.
 
-    /usr/bin/python3 tests/recorders/record_replica_crashes.py > tests/data/real-replica-crashes.json
+    python3 tests/recorders/record_replica_crashes.py > tests/data/real-replica-crashes.json
 """
 import json
 import os

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Runs the README's commands in a new, minimal Debian 13. It needs root, debootstrap and Linux namespaces.
+# Runs the README's commands in a new, minimal Debian 13. It needs root, micromamba, debootstrap and Linux namespaces.
 #
-#   clean_system.sh debian   every command with Debian's packages: as a user with sudo, and then as root
-#   clean_system.sh gcc      with environment.yml, as a user without sudo; needs micromamba
+#   clean_system.sh debian   every command with .ci/toolchain and Debian's packages: as a user with sudo, and then as root
+#   clean_system.sh gcc      with environment.yml, as a user without sudo
 #   clean_system.sh clang    the simulator, the player and their tests with clang++ and libc++, which macOS has
 #
 # After a failure, the system and its checkout stay in build/systems, where they belong to root.
@@ -14,6 +14,7 @@ mkdir -p build/systems # before sudo, so that the user owns it
 ((EUID == 0)) || exec sudo --preserve-env env "PATH=$PATH" tests/systems/clean_system.sh "$@"
 folder=$PWD/build/systems/$1
 system=$folder/system
+micromamba=$(command -v micromamba) || fail "please install micromamba"
 certificates=/etc/ssl/certs/ca-certificates.crt
 
 # inside USER COMMAND...: runs in the checkout. Its mounts and processes end with it.
@@ -39,6 +40,7 @@ new_system() {
     fail "debootstrap: $(tail "$folder/debootstrap.log")"
   cp --remove-destination /etc/{hosts,resolv.conf} "$system/etc"
   cp -r /usr/local/share/ca-certificates "$system/usr/local/share"
+  cp "$micromamba" "$system/usr/local/bin"
   mkdir "$system/ackboard"
   touch "$system/etc/ackboard-test-system"
   inside root sh -c 'update-ca-certificates >/dev/null 2>&1 && useradd --create-home user'
@@ -50,20 +52,21 @@ case $1 in
   debian)
     new_system sudo
     echo 'user ALL=(ALL) NOPASSWD: ALL' >"$system/etc/sudoers.d/user"
+    inside root .ci/toolchain
     inside user tests/systems/commands.sh debian
     # Root starts with no packages too. It keeps the compiled files, which do not depend on the user.
     new_system
     rm -r "$folder"/ackboard/build/{.installed-*,sources,packages,release/{CMakeCache.txt,build.ninja}}
+    inside root .ci/toolchain
     inside root tests/systems/commands.sh debian
     ;;
   gcc)
-    micromamba=$(command -v micromamba) || fail "please install micromamba"
     new_system
-    cp "$micromamba" "$system/usr/local/bin"
     inside user tests/systems/commands.sh gcc
     ;;
   clang)
     new_system
+    inside root .ci/toolchain
     inside root tests/systems/commands.sh clang
     ;;
 esac

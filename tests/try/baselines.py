@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """baselines.py ACKBOARD [CLASS]: tests the list of problems, --keep-going and --baseline through the command."""
 import json
 import shutil

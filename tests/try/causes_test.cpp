@@ -59,6 +59,7 @@ TEST_CASE("a mail is not called unrecorded if a redelivery is recognized") {
     twin.outcome = Outcome::twice;
     twin.harms = {Harm::duplicate_mail};
     twin.clues[Clue::second_copy] = "";
+    twin.clues[Clue::copy_sends] = "";
     return cause_of_failure(answer, twin).ids.at(0);
   };
   CHECK(cause_beside(Outcome::holds) != "unrecorded_mail");

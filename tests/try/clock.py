@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """clock.py ACKBOARD [CLASS]: tests the skipping of idle time through the command."""
 import json
 import os

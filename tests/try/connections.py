@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """connections.py ACKBOARD [CLASS...]: a trial reaches no server that its options do not name.
 
 The class Remote runs in a network namespace, where decoys have an address that is reserved for documentation.
@@ -252,7 +252,6 @@ class Remote(Workspace):
             self.probe(PROBED, "import client", *remedy(output, "--allow-host"))
             self.assertTrue(was_reached(decoy))
 
-    @suite.needs("PATH=/usr/bin:/usr/local/bin command -v node")
     def test_node_gives_its_line_too(self):
         decoy, _ = self.listener(REMOTE, 8080)
         (self.folder / "send.js").write_text(

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Tries published applications before and after their fixes: corpus.py ACKBOARD FOLDER [TEST...]
 
 A class is one case. It installs its pinned versions into FOLDER, and runs them unmodified and without a network.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """cron.py ACKBOARD [CLASS]: tests --cron with correct and broken scheduled jobs."""
 import subprocess
 import sys

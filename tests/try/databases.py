@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Tests --database, --migrate and the places of a failure through the command: databases.py ACKBOARD [CLASS...]"""
 import contextlib
 import json

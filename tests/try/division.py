@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Divides real trials with --parallel and --shard. The arguments are the program and the names of parts."""
 import concurrent.futures
 import difflib

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """first_runs.py ACKBOARD [CLASS]: tests --probe, and what a first attempt meets in real applications."""
 import json
 import os
@@ -16,7 +16,6 @@ CONSUMER = Path(__file__).resolve().parent / "guests/first_attempts.py"
 DATABASE = ("--database", "temporary", "--migrate", "create table ledger (id text primary key)")
 CRASH = ("--jobs", "1", "--fault", "kill after the commit of job 1")
 GITHUB = ("--github", "push", "--mock", "api.github.com")
-NODE = shutil.which(CONSUMER.parents[3] / "build/nodejs/bin/node") or "node"
 NODE_SQLITE = """
 fs.writeFileSync("starts", ".");
 const db = new (require("node:sqlite").DatabaseSync)("shop.db");
@@ -124,9 +123,8 @@ class Probe(Trials):
 
 
 class Applications(Trials):
-    @suite.needs(f"{NODE} -e 'require(`node:sqlite`)'")
     def test_sqlite_has_its_statements_in_node(self):
-        self.run_try(3, "--webhook", "/", "--probe", "--", NODE, "-e", NODE_SQLITE)
+        self.run_try(3, "--webhook", "/", "--probe", "--", "node", "-e", NODE_SQLITE)
         self.assertEqual(self.lines("request", "result")[1:-1], [
             ("select * from notes where id = '7'", "0 rows"), ("insert into notes values (?)", "1 row"),
             ("commit", "insert into notes"), ("select id from users", "no such table: users")])

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Checks the model that judges generated handlers against designs whose verdicts are well known."""
 import unittest
 from random import Random

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Compares the verdicts of `ackboard try` on generated consumers with those of an exhaustive model.
 
 Each correct handler is reviewed, and then tried again with the contract of that review. A broken handler is tried with

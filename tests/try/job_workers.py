@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Runs the manual's command for each job library: job_workers.py ACKBOARD FOLDER [TEST...]
 
 Each worker has its library's default timers. job_workers/install.sh fills FOLDER; the class Sample needs nothing there.
@@ -44,9 +44,9 @@ class Trials(unittest.TestCase):
         return text
 
 
-@needs("/usr/bin/python3 -c 'import celery, psycopg, redis' && which redis-server")
+@needs("python3 -c 'import celery, psycopg, redis' && which redis-server")
 class Sample(Trials):
-    path = "/usr/bin"
+    path = Path(sys.executable).parent
 
     def test_a_killed_celery_task_runs_again(self):
         self.trial("Celery", FAIL, "ledger twice", "--fault", "kill after the commit of job 1", BROKEN="1")

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Trials of Java and Go consumers: kafka_clients.py ACKBOARD FOLDER [CLASS[.test_CASE]...]
 
 kafka_clients/install.sh fills FOLDER. Each row of the tables below becomes a test on the mock cluster.

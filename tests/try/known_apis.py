@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Tests what try knows about APIs, senders and servers through the command: known_apis.py ACKBOARD [CLASS[.TEST]...]
 
 Each trial whose consumer names an outside host runs with --isolate.

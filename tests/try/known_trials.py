@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Runs whole trials on the consumers in known/cases.py, and checks each verdict.
 
 Each runs as an ordinary user, in a folder with old files that must stay as they are.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """What a trial leaves out for a handler with many statements, and what it still finds: large_handlers.py ACKBOARD"""
 import json
 import os
@@ -18,7 +18,7 @@ PASS, FAIL = 0, 1
 PAUSES = re.compile(r"(twin|replica|lockstep|[\w ]*race) ")
 
 
-@needs("/usr/bin/python3 -c 'import psycopg2' && ls /usr/lib/postgresql/*/bin/initdb")
+@needs("python3 -c 'import psycopg2' && ls /usr/lib/postgresql/*/bin/initdb")
 class Trials(unittest.TestCase):
     def trial(self, status, *options, handler=None, tables="", **variables):
         """Sets `text`, `starts` and `faults`, the names of the single faults that ran."""
@@ -31,7 +31,7 @@ class Trials(unittest.TestCase):
                            "--setup", "setup.sql", *options, "--", "python3", "small.py", handler)
             command = [ACKBOARD, "try", "--jobs", "1", "--verbose", "--report", "json=report.json",
                        *([] if handler else ["shop.json"]), *options]
-            environment = dict(os.environ, PATH=f"/usr/bin:{PROGRAM_PATH}", START="0", ORM="0", **variables)
+            environment = dict(os.environ, PATH=PROGRAM_PATH, START="0", ORM="0", **variables)
             result = subprocess.run(command, cwd=folder, env=environment, text=True, stdout=subprocess.PIPE,
                                     stderr=subprocess.STDOUT)
             print(f"==== {self.id()}\n{result.stdout}", flush=True)

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Runs `ackboard try` on the code that the levels teach: the examples of their cards, and the exercises.
 
 Each example's first comment has its trials. An example with a comment that begins with "Lacks" must lose a payment.
@@ -51,21 +51,12 @@ def run_example(series, site, words):
     return judged(result, site, LOSS if "# Lacks " in (LESSONS / words[-1]).read_text() else None)
 
 
-def node_with_sqlite():
-    for node in (program("node"), ROOT / "build/nodejs/bin/node"):
-        if Path(node).exists() and not subprocess.run([node, "-e", "require('node:sqlite')"],
-                                                      capture_output=True).returncode:
-            return str(node)
-    raise NotInstalled("Node 22.13")
-
-
 def run_exercise(series, site, kind, level, language):
     subprocess.run([series.arguments.ackboard, "levels", "exercise", level, "--language", language, "--out", ".",
                     *(["--solution"] if kind == "solution" else [])], cwd=site.folder, check=True, capture_output=True)
-    interpreter, consumer = json.loads((site.folder / "trial.json").read_text())["try"]["command"]
+    interpreter, _ = json.loads((site.folder / "trial.json").read_text())["try"]["command"]
     program(interpreter)
-    needs_sqlite = "openDatabase" in (site.folder / consumer).read_text()
-    result = series.trial(site, ["trial.json", *(["--", node_with_sqlite(), consumer] if needs_sqlite else [])])
+    result = series.trial(site, ["trial.json"])
     return judged(result, site, EXERCISE_FAILURES[level] if kind == "exercise" else None)
 
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Tests a team's own messages, senders, triggers and workers: messages.py ACKBOARD [CLASS[.TEST]...]"""
 import base64
 import json

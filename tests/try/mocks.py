@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Tests --mock and --isolate through the command: mocks.py ACKBOARD [CLASS[.TEST]...]
 
 The consumers name outside hosts, so the script first moves into a network that has only a loopback interface.

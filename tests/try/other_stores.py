@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Trials on DynamoDB, SNS, EventBridge, MongoDB and a database behind HTTP: other_stores.py ACKBOARD FOLDER [TEST...]
 
 other_stores/install.sh fills FOLDER.

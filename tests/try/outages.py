@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Tests the fault `long outage`: outages.py ACKBOARD [TEST...]"""
 import subprocess
 import sys
@@ -22,7 +22,7 @@ class Trials(unittest.TestCase):
         result = subprocess.run(
             [ACKBOARD, "try", "--database", "temporary", "--migrate", "schema.sql", "--jobs", "1", "--horizon", "3min",
              "--verbose", *SOURCES[words[0]], *(["--fault", fault] if fault else []), *options,
-             "--", "/usr/bin/python3", "consumer.py", *words], cwd=FOLDER, capture_output=True, text=True)
+             "--", "python3", "consumer.py", *words], cwd=FOLDER, capture_output=True, text=True)
         print(f"==== {self.id()}: {time.monotonic() - began:.0f} s\n{result.stdout}", flush=True)
         text = " ".join((result.stdout + result.stderr).split())
         self.assertEqual(result.returncode, status, result.stderr)
@@ -30,7 +30,7 @@ class Trials(unittest.TestCase):
         return text
 
 
-@needs("/usr/bin/python3 -c 'import confluent_kafka, psycopg2'")
+@needs("python3 -c 'import confluent_kafka, psycopg2'")
 class Kafka(Trials):
     def test_a_parked_record_gets_a_note_under_a_contract(self):
         self.trial("kafka 4 3 park", PASS, "stays in the topic payments-dlt", "--contract", "{}")
@@ -39,7 +39,7 @@ class Kafka(Trials):
         self.trial("kafka 1 0 drop", BAD_INPUT, "--outage: give a time from 1s to 2h", "--outage", "0s")
 
 
-@needs("/usr/bin/python3 -c 'import confluent_kafka, pika, psycopg2' && which rabbitmq-server")
+@needs("python3 -c 'import confluent_kafka, pika, psycopg2' && which rabbitmq-server")
 class Brokers(Trials):
     def test_a_parked_record_is_lost_after_another_fault(self):
         self.trial("kafka 1 0 park", FAIL, "went to the topic payments-dlt", fault="fail at the query of job 1")
@@ -86,7 +86,7 @@ class Brokers(Trials):
         self.trial("rabbitmq 3 4 park", PASS, "stays in the dead-letter queue")
 
 
-@needs("/usr/bin/python3 -c 'import psycopg2'")
+@needs("python3 -c 'import psycopg2'")
 class Jobs(Trials):
     def test_a_failed_job_gets_a_note(self):
         self.trial("table 3 5 park", PASS, "stays in jobs", fault=PROVIDER)

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """own_stores.py ACKBOARD [CLASS...]: a trial takes no work from a user's stores, and publishes no older row."""
 import contextlib
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Records trials for tests/try/recordings, each as a shard, and lets ackboard_try_tests convert the shards.
 
 A known consumer is recorded without a contract, in the shortest of a few trials that gives its right verdict.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """repeats.py ACKBOARD [CLASS]: tests which repeats of a mail or a request a consumer could have avoided."""
 import os
 import subprocess

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """review.py ACKBOARD [CLASS]: tests --review, --contract and the contracts of exercises through the command."""
 import json
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """review_file.py ACKBOARD [CLASS]: tests what a review writes, while a person at a terminal answers it."""
 import csv
 import datetime

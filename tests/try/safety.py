@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Tests that `try` loses no file, leaks no secret and keeps its limits: safety.py ACKBOARD [CLASS[.TEST]...]"""
 import glob
 import json

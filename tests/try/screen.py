@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """screen.py ACKBOARD: tests what a person sees of a trial: its text, its help and its HTML report."""
 import json
 import os

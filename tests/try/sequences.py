@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """sequences.py ACKBOARD [CLASS]: tests --sequence with correct and broken endpoints."""
 import json
 import sys
@@ -103,7 +103,7 @@ class Rules(Trials):
         self.trial(1, "versions overwrites", *versions("new", "paid"), *state, *SWAP)
 
 
-@suite.needs("/usr/bin/python3 -c 'import psycopg2'")
+@suite.needs("python3 -c 'import psycopg2'")
 class Customers(FolderTrials):
     def test_a_pass_says_if_related_payments_shared_no_row(self):
         known = GUESTS.parent / "known"
@@ -114,11 +114,11 @@ class Customers(FolderTrials):
             output = self.run_try(0, "--webhook", "/", "--payload", '{"id": "{id}", "user": "{id}"}', "--jobs", "1",
                                   "--database", "temporary", "--migrate", known / "purchases.sql",
                                   "--setup", "seed.sql", "--fault", "related after the answer of job 1",
-                                  "--verbose", "--", "/usr/bin/python3", known / "purchases.py", "extension")
+                                  "--verbose", "--", "python3", known / "purchases.py", "extension")
             self.assertEqual("shared no row;" in output, account == "{id}", output)
 
 
-@suite.needs("/usr/bin/python3 -c 'import confluent_kafka, pika, psycopg2' && which rabbitmq-server")
+@suite.needs("python3 -c 'import confluent_kafka, pika, psycopg2' && which rabbitmq-server")
 class Queues(FolderTrials):
     def check(self, source, *options):
         messages = [{"body": {"order": "{id}", "version": number, "state": state}}
@@ -130,12 +130,12 @@ class Queues(FolderTrials):
             self.run_try(status, *options, "--database", "temporary", "--migrate", tables, "--jobs", "1", *STRICT,
                          "--sequence", json.dumps(messages),
                          "--skip", "kill,cut,fail,sigterm,slow,twin,unreadable,long,many",
-                         "--", "/usr/bin/python3", GUESTS / "order_worker.py", source, habit)
+                         "--", "python3", GUESTS / "order_worker.py", source, habit)
             self.assertLessEqual({"sequence order 2-1", "sequence repeat 1-2-1"},
                                  self.faults("lost", "twice") if status else self.faults("holds"))
         self.run_try(0, *options, "--database", "temporary", "--migrate", tables, "--jobs", "1", *STRICT,
                      "--sequence", json.dumps(messages), "--fault", "sequence kill 1-2 before the 2nd commit of job 1",
-                     "--", "/usr/bin/python3", GUESTS / "order_worker.py", source, "checks")
+                     "--", "python3", GUESTS / "order_worker.py", source, "checks")
 
     def test_kafka(self):
         self.check("kafka", "--kafka", "orders")

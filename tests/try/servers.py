@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Temporary servers on loopback for trials that run side by side. Each starts when a trial first needs it.
 
   servers.py share COMMAND...        runs the command; all tests below it use the same servers

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Tests --kafka, --lambda, --start and settings files through the command: sources.py ACKBOARD [CLASS[.TEST]...]"""
 import json
 import os
@@ -16,7 +16,7 @@ from suite import NO_NAMESPACES, main, needs
 ACKBOARD = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[2]
 GUESTS, EXAMPLES = ROOT / "tests/try/guests", ROOT / "examples"
-PYTHON, AIOKAFKA_PYTHON = sys.executable, ROOT / "build/aiokafka/bin/python"
+PYTHON = sys.executable
 PASS, TWICE, LOST = (0, "PASS"), (1, "payment 1 charged twice"), (1, "payment 1 never charged")
 os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
 REPORTS_FAILURES = "--function", "ReportBatchItemFailures=true"
@@ -151,7 +151,7 @@ class KafkaClients(Trials):
         self.check((1, "In KafkaJS, await the work"), "slow kill before the charge", *words, "unawaited")
 
     def test_aiokafka(self):
-        words = "--kafka", "payments", "--", AIOKAFKA_PYTHON, "aiokafka_worker.py"
+        words = "--kafka", "payments", "--", PYTHON, "aiokafka_worker.py"
         self.check(PASS, "", *words)
         self.check(LOST, "slow kill before the charge", *words, "auto-commit")
 

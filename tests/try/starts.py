@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """starts.py ACKBOARD [CLASS]: tests slow starts, --ready, --quick and equivalent faults through the command."""
 import json
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """stored_files.py ACKBOARD [CLASS]: tests that a stored trial means what its command did, on any machine."""
 import json
 import os

@@ -62,10 +62,10 @@ TEST_CASE("the provider stripe redirects Stripe's Node SDK", "[real]") {
 }
 
 TEST_CASE("Stripe's Python SDK works with the mock, directly and redirected", "[real]") {
-  NEEDS("/usr/bin/python3 -c 'import stripe'");
-  CHECK(result_of(killed_after_charge({"/usr/bin/python3", "stripe_endpoint.py", "unkeyed"},
+  NEEDS("python3 -c 'import stripe'");
+  CHECK(result_of(killed_after_charge({"python3", "stripe_endpoint.py", "unkeyed"},
                                       {{"event", "invoice.paid"}})) == kTwice);
-  CHECK(result_of(killed_after_charge({"/usr/bin/python3", "stripe_endpoint.py", "keyed", "https"},
+  CHECK(result_of(killed_after_charge({"python3", "stripe_endpoint.py", "keyed", "https"},
                                       {{"event", "invoice.paid"}, {"provider", "stripe"}})) == "holds");
 }
 

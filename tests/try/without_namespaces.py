@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """without_namespaces.py COMMAND...: runs a command for which unshare() fails, as under Docker's default profile."""
 import ctypes
 import os

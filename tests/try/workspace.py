@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """workspace.py ACKBOARD [CLASS...]: a trial leaves a developer's files as they were.
 
 Trials get an overlay if the system allows one. Under without_namespaces.py, they get a copy.
@@ -244,7 +244,6 @@ sys.meta_path.append(Finder)""")
                 self.assertEqual(sorted(each.name for each in self.kept.rglob("*.written")),
                                  ["by_finder.py.written", "by_path.py.written"])
 
-    @suite.needs("PATH=/usr/bin:/usr/local/bin command -v npm")
     def test_npm_start_and_workspace_links_lead_into_the_view(self):
         self.enlarge(self.folder / "node_modules")
         (self.folder / "node_modules/@shop").mkdir()

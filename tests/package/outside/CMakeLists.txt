@@ -1,5 +1,5 @@
 # A project outside Ackboard that uses its library. With ACKBOARD_GIT_URL it fetches the sources; otherwise it finds an install.
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 project(outside CXX)
 if(ACKBOARD_GIT_URL)
   include(FetchContent)

@@ -1,6 +1,6 @@
 #!/bin/sh
 # install.sh FOLDER [NAME...]: installs the applications of corpus.py, each into FOLDER/NAME/bin. The default is all.
-# A name is a file in requirements/. One with a line such as "# python=3.12" gets that Python, which needs micromamba.
+# A name is a file in requirements/. Its line "# python=3.12" names a Python of its time, which needs micromamba.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 mkdir -p "$1"
@@ -15,13 +15,10 @@ for name; do
   if [ "$name" = miniflux ]; then
     GOBIN=$PWD/$name/bin go install "$(cat "$requirements")"
   else
-    python=/usr/bin/python3
     version=$(sed -n 's/^# python=//p' "$requirements")
-    if [ -n "$version" ]; then
-      python=$PWD/python-$version/bin/python
-      [ -x "$python" ] ||
-        micromamba create --quiet --yes --prefix "$PWD/python-$version" --override-channels --channel conda-forge "python=$version" pip
-    fi
+    python=$PWD/python-$version/bin/python
+    [ -x "$python" ] ||
+      micromamba create --quiet --yes --prefix "$PWD/python-$version" --override-channels --channel conda-forge "python=$version" pip
     "$python" -m venv --without-pip "$name"
     "$python" -m pip --python "$name/bin/python" install --quiet --no-deps --no-compile --requirement "$requirements"
   fi

@@ -1,5 +1,5 @@
 // A pg-boss worker. With a payment as its argument, this adds a job.
-const PgBoss = require("pg-boss");
+const { PgBoss } = require("pg-boss");
 const credit = require("./credit.cjs");
 
 const boss = new PgBoss(process.env.DATABASE_URL).on("error", console.error);

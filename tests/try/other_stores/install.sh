@@ -7,8 +7,7 @@ cd "$1"
 pinned=$(cat "$here/install.sh" "$here/package-lock.json" | cksum)
 [ "$(cat installed 2>/dev/null)" != "$pinned" ] || exit 0
 rm -rf env
-micromamba create --quiet --yes --prefix "$PWD/env" --override-channels --channel conda-forge mongodb=8.3 moto=5.1 flask flask-cors nodejs=24 \
-  celery pycurl
+micromamba create --quiet --yes --prefix "$PWD/env" --override-channels --channel conda-forge mongodb=8.3 moto=5.1 flask flask-cors celery pycurl
 cp "$here"/package*.json .
-PATH=$PWD/env/bin:$PATH npm ci --no-audit --no-fund --ignore-scripts
+npm ci --no-audit --no-fund --ignore-scripts
 echo "$pinned" >installed

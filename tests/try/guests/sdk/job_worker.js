@@ -33,8 +33,8 @@ async function bullmq() {
 }
 
 async function pgBoss() {
-  const PgBoss = require("pg-boss");
-  const boss = new PgBoss({ connectionString: store ?? process.env.DATABASE_URL, schedule: false, supervise: design !== "add", ...shortened({ maintenanceIntervalSeconds: 1 }) });
+  const { PgBoss } = require("pg-boss");
+  const boss = new PgBoss({ connectionString: store ?? process.env.DATABASE_URL, schedule: false, supervise: design !== "add", ...shortened({ superviseIntervalSeconds: 1, monitorIntervalSeconds: 1 }) });
   boss.on("error", console.error);
   await boss.start();
   await boss.createQueue("payments");

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the README's first command with the compiler and libraries of environment.yml, and then compiles all programs,
+# Runs the README's first command with environment.yml, which has newer libraries than Debian, and then compiles all programs,
 # tests and benchmarks with them. Any warning fails. CI runs this; it needs micromamba, but neither root nor namespaces.
 set -euo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.."
@@ -8,11 +8,12 @@ folder=$PWD/build/systems/current
 rm -rf "$folder"
 copy_checkout "$folder/ackboard"
 cd "$folder/ackboard"
+outside=$(command -v cmake)
 activate_environment "$folder/environment"
 
-# An editor may call the system's CMake. If a library is missing, the error must point to conda and not to apt.
-expect 1 'Update the active conda environment' env PATH="/usr/bin:$PATH" bash -o pipefail -c \
-  'cmake -B ../incomplete -G Ninja -D CMAKE_DISABLE_FIND_PACKAGE_CLI11=ON 2>&1 | tee ../advice'
+# An editor may call a CMake outside the environment. If a library is missing, the error must point to conda and not to apt.
+expect 1 'Update the active conda environment' bash -o pipefail -c \
+  "$outside -B ../incomplete -G Ninja -D CMAKE_DISABLE_FIND_PACKAGE_CLI11=ON 2>&1 | tee ../advice"
 if grep -w apt-get ../advice; then fail "the advice in a conda environment names apt"; fi
 
 first_command
