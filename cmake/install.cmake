@@ -58,7 +58,7 @@ else()
   set(CPACK_ACKBOARD_NOTICE_ARGUMENTS deb)
   set(CPACK_GENERATOR DEB)
   set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
-  # The player links this system's Boost and ICU, so the package installs on this release only, and its name says which.
+  # The player links this system's libraries, so the package installs on this release only, and its name says which.
   execute_process(COMMAND sh -c ". /etc/os-release && printf %s \"$ID$VERSION_ID\"_\"$(dpkg --print-architecture)\""
                   OUTPUT_VARIABLE system ERROR_QUIET)
   set(CPACK_DEBIAN_FILE_NAME "ackboard_${PROJECT_VERSION}_${system}.deb")

@@ -86,8 +86,7 @@ if(ACKBOARD_PROGRAMS)
 endif()
 if(ACKBOARD_TESTS)
   ackboard_find_package(Catch2 catch2)
-  # `./dev` installs tests/requirements.txt into build/python.
-  find_program(ACKBOARD_PYTHON python3 HINTS "${PROJECT_SOURCE_DIR}/build/python/bin" REQUIRED)
+  find_program(ACKBOARD_PYTHON python3 REQUIRED)  # `./dev` names one that has tests/requirements.txt
 endif()
 if(ACKBOARD_BENCHMARKS)
   ackboard_find_package(benchmark libbenchmark-dev)

@@ -14,10 +14,13 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/checkout@v6
         with: {repository: _OWNER_/_REPO_, path: .ackboard} # add "ref" to pin a commit
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
       - id: version
         run: |
           echo "key=ackboard-design-$ImageOS-$RUNNER_ARCH-$(git -C .ackboard rev-parse HEAD)" >> "$GITHUB_OUTPUT"
           echo "$PWD/.ackboard/build/release" >> "$GITHUB_PATH"
+          sudo env "PATH=$PATH" .ackboard/.ci/toolchain # GCC 16 with its libstdc++, and CMake 4.4
           .ackboard/dev setup base # the cached program needs these libraries too
       - id: cache
         uses: actions/cache/restore@v5
@@ -46,10 +49,13 @@ jobs:
       - run: pip install -r requirements.txt # what your consumer needs
       - uses: actions/checkout@v6
         with: {repository: _OWNER_/_REPO_, path: .ackboard} # add "ref" to pin a commit
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
       - id: version
         run: |
           echo "key=ackboard-try-$ImageOS-$RUNNER_ARCH-$(git -C .ackboard rev-parse HEAD)" >> "$GITHUB_OUTPUT"
           echo "$PWD/.ackboard/build/release" >> "$GITHUB_PATH"
+          sudo env "PATH=$PATH" .ackboard/.ci/toolchain # GCC 16 with its libstdc++, and CMake 4.4
           .ackboard/dev setup base try # the cached program needs these libraries too
       - id: cache
         uses: actions/cache/restore@v5

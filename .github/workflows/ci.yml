@@ -27,7 +27,7 @@ jobs:
         with: {fetch-depth: 0}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: .ci/toolchain
+      - run: .ci/toolchain --all
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 25}
       - run: bash .ci/run
@@ -41,6 +41,6 @@ jobs:
         with: {fetch-depth: 0}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: sudo env "PATH=$PATH" .ci/toolchain
+      - run: sudo env "PATH=$PATH" .ci/toolchain --all
       - run: ./dev run scenarios/mini-board.json --id-check both
       - run: ./dev test

@@ -31,11 +31,16 @@ jobs:
         with: {fetch-depth: 0}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: .ci/toolchain
+      - run: .ci/toolchain --all
       - uses: actions/setup-go@v6
         with: {go-version: "1.27", cache: false}
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 25}
+      - name: Install Maven 3.10
+        run: |
+          apt-get install --yes --no-install-recommends curl
+          curl -fsS https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz | tar -xzC /opt
+          echo /opt/apache-maven-3.10.3/bin >> "$GITHUB_PATH"
       - if: ${{ !inputs.stage }}
         run: ./dev test --nightly
       - if: ${{ inputs.stage }}

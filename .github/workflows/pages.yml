@@ -27,7 +27,7 @@ jobs:
       - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: .ci/toolchain
+      - run: .ci/toolchain --all
       - run: ./dev web --build
         env:
           # Link previews need the page's absolute address.

@@ -22,7 +22,7 @@ jobs:
       - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: .ci/toolchain
+      - run: .ci/toolchain --all
       # Builds the packages, installs each into an empty folder and runs it there.
       - run: ./dev test --stage ${{ matrix.stage }}
       - uses: actions/upload-artifact@v7

@@ -8,7 +8,7 @@ import os
 import time
 from typing import Any
 
-from confluent_kafka import Consumer, KafkaException  # type: ignore
+from confluent_kafka import Consumer, KafkaException
 
 from keyed_charge import charge
 from shop import Payment

@@ -4,7 +4,7 @@
 """
 import os
 
-from redis import Redis  # type: ignore
+from redis import Redis
 
 from keyed_charge import charge
 from shop import Payment, serve

@@ -80,7 +80,6 @@ def playground(options):
 
 
 def trials(options):
-    # Debian's Python has the client libraries of the consumers.
     subprocess.run(["python3", HERE / "trials.py", options.program, options.older], check=True)
 
 

@@ -52,6 +52,7 @@ TEST_CASE("a file in another encoding is an error, whose iconv command converts 
     "board": {"shop": {"kind": "producer", "jobs": 1}, "queue": {"kind": "broker"}, "worker": {"kind": "worker"}},
     "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"}],
     "goals": {"duplicates": "none"}})";
+  // NOLINTNEXTLINE(bugprone-command-processor): the command is our own
   const auto shell = [](const std::string& command) { return std::system(command.c_str()); };
   REQUIRE(shell("iconv -f UTF-8 -t " + encoding + " " + shell_word(folder.file("original")) + " > " +
                 shell_word(file)) == 0);

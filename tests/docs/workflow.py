@@ -55,7 +55,7 @@ class Workflow(unittest.TestCase):
 
     def use_action(self, step, place, outputs):
         action = step["uses"].partition("@")[0]
-        if action == "actions/checkout":
+        if action in ("actions/checkout", "mamba-org/setup-micromamba"):
             return {}
         path = place.folder / step["with"]["path"]
         key = re.sub(r"\$\{\{ (\S+) }}", lambda found: outputs[found[1]], step["with"]["key"])
@@ -103,7 +103,7 @@ class Workflow(unittest.TestCase):
         self.assertIn("dev ackboard try", self.run_job("try", 2, {"horizon": "soon"}))
         calls = self.run_job("try", 0)
         self.assertNotIn("dev ackboard", calls)
-        self.assertRegex(calls, "(?s)apt-get install .* postgresql redis-server.*dev setup base try")
+        self.assertRegex(calls, "(?s)apt-get install .* postgresql redis-server.*toolchain.*dev setup base try")
         self.assertRegex(self.summary, r"ran again 6\d min later")
 
 

@@ -29,7 +29,8 @@ def output(*command):
 def files_of(product):
     excluded, programs = SCOPES[product]
     ninja = ["ninja", "-C", BUILD, "-n", "-t"]
-    blocks = [each for each in output(*ninja, "deps").split("\n\n") if not re.match(f"tests/|{excluded}", each)]
+    objects = re.findall(r"(?m)^\S+\.(?:o|gch): #deps.*(?:\n .*)*", output(*ninja, "deps"))
+    blocks = [each for each in objects if not re.match(f"tests/|{excluded}", each)]
     blocks += [output(*ninja, "query", program) for program in programs]
     return {os.path.normpath(file) for file in set(re.findall(r"(?m)^ +(?:\| )?(/usr/\S+)$", "\n".join(blocks)))}
 

@@ -52,12 +52,12 @@ case $1 in
   debian)
     new_system sudo
     echo 'user ALL=(ALL) NOPASSWD: ALL' >"$system/etc/sudoers.d/user"
-    inside root .ci/toolchain
+    inside root .ci/toolchain --all
     inside user tests/systems/commands.sh debian
     # Root starts with no packages too. It keeps the compiled files, which do not depend on the user.
     new_system
     rm -r "$folder"/ackboard/build/{.installed-*,sources,packages,release/{CMakeCache.txt,build.ninja}}
-    inside root .ci/toolchain
+    inside root .ci/toolchain --all
     inside root tests/systems/commands.sh debian
     ;;
   gcc)
@@ -66,7 +66,7 @@ case $1 in
     ;;
   clang)
     new_system
-    inside root .ci/toolchain
+    inside root .ci/toolchain --all
     inside root tests/systems/commands.sh clang
     ;;
 esac

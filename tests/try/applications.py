@@ -39,7 +39,7 @@ class Applications(unittest.TestCase):
         counter, starts = self.site.folder / "count.cjs", self.site.folder / "starts"
         counter.write_text(COUNT_STARTS)
         starts.touch()
-        variables = {"NODE_OPTIONS": f'--require "{counter}"'}
+        variables = {"PATH": f"{INSTALLED}/nodejs/bin:{os.environ['PATH']}", "NODE_OPTIONS": f'--require "{counter}"'}
         began = time.monotonic()
         trial = subprocess.run([ACKBOARD, "try", file, "--database", database, "--quick", "--report", "json=-"],
                                cwd=INSTALLED / name, env={**os.environ, **variables}, stdout=subprocess.PIPE, text=True)

@@ -421,7 +421,7 @@ TEST_CASE("a shim is passed once, and what it stands for is started directly fro
   const TemporaryFolder folder;
   const std::string shim = folder.file("shims/python9"), starts = folder.file("starts");
   std::filesystem::create_directory(folder.file("shims"));
-  std::ofstream(shim) << "#!/bin/sh\necho >> " + starts + "\nBEHIND=1 exec python3 \"$@\"\n";
+  std::ofstream(shim) << "#!/bin/sh\necho >> " + starts + "\nBEHIND=1 exec $(command -v python3) \"$@\"\n";
   std::filesystem::permissions(shim, std::filesystem::perms::owner_all);
   const TrialAnswer answer = run_trial(webhook_trial({shim, example("webhook_naive.py")}));
   INFO(answer.trouble << answer.output);

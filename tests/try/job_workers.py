@@ -205,8 +205,8 @@ class Sidekiq(Library, Trials):
                                    ("broken", "kill after the commit", "Sidekiq removes the job from Redis"),
                                    ("sound", "kill after the answer", "Sidekiq removes the job from Redis")]:
             with self.subTest(form):
-                self.trial(None, FAIL, f"a lost mail.*Cause: {cause}", "--horizon", "3min", "--fault", f"{fault} of job 1",
-                           command="notice.json", FORM=form, LATENCY="0.3")
+                self.trial(None, FAIL, f"a lost mail.*Cause: {cause}", "--horizon", "3min", "--fault",
+                           f"{fault} of job 1", command="notice.json", FORM=form, LATENCY="0.3")
 
 
 @needs("""which mariadb-install-db && php -r 'require "Illuminate/Queue/autoload.php"; PDO::MYSQL_ATTR_FOUND_ROWS;'""")

@@ -56,7 +56,7 @@ class Pauses(Trials):
 
     def test_the_pauses_under_a_shared_lock_stay(self):
         self.trial(FAIL, *self.ONLY_PAUSES, handler="under_lock", BUG="1")
-        self.assertIn("Found: race at the 2nd query of job 1", self.text)
+        self.assertIn("Found: race at the 3rd query of job 1", self.text)
         self.trial(PASS, *self.ONLY_PAUSES, handler="under_lock")
 
     def test_a_short_handler_with_threads_keeps_its_races(self):

@@ -179,9 +179,9 @@ TEST_CASE_METHOD(Worker, "a worker that publishes", "[rabbitmq][real]") {
                        [](const StoryLine& line) { return line.text.find("closes") != std::string::npos; }));
   }
   SECTION("may publish signs of life, which are moments of no payment") {
-    options.command = {python_with_pika(), guest_program("worker.py"), "chatty"};
-    options.fault = "kill at the publish of job 1";
-    CHECK(run_trial(options).trouble.starts_with("there is no fault"));
+    const TrialRow row = row_under("chatty", "kill at the publish of job 1");
+    CHECK(row.faults.at(0).moment.kind == MomentKind::unnamed_publish);
+    CHECK(row.outcome == Outcome::holds);
   }
 }
 

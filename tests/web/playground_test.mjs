@@ -125,7 +125,8 @@ test('the playground and the player open each other\'s links', () => playground(
   await replaceText(page, '{');
   await page.keyboard.press('Control+v');
   await page.locator('#editor').getByText('"mine"').waitFor();
-  assert.deepEqual(JSON.parse(await downloaded(page)), JSON.parse(design(kSafe)));
+  // The player writes the manual's name for an alias.
+  assert.deepEqual(JSON.parse(await downloaded(page)), JSON.parse(design(kSafe).replace('"users"', '"producer"')));
 }));
 
 test('an error is marked at its place, and a reload keeps the text', () => playground('', {}, async page => {

@@ -111,10 +111,13 @@ struct Moment {
 
   [[nodiscard]] std::uint32_t number() const { return count + others; }
 
-  friend auto operator<=>(const Moment& one, const Moment& other) {
-    return std::tie(one.kind, one.job, one.count) <=> std::tie(other.kind, other.job, other.count);
+  friend std::strong_ordering operator<=>(const Moment& one, const Moment& other) {
+    if (one.kind != other.kind) return one.kind <=> other.kind;
+    return one.job != other.job ? one.job <=> other.job : one.count <=> other.count;
   }
-  friend bool operator==(const Moment& one, const Moment& other) { return std::is_eq(one <=> other); }
+  friend bool operator==(const Moment& one, const Moment& other) {
+    return one.kind == other.kind && one.job == other.job && one.count == other.count;
+  }
 };
 
 // Counts a step in `seen`, which has the earlier steps of that job.

@@ -1,6 +1,6 @@
 #!/bin/sh
 # install.sh FOLDER [NAME...]: installs the applications of corpus.py, each into FOLDER/NAME/bin. The default is all.
-# A name is a file in requirements/. Its line "# python=3.12" names a Python of its time, which needs micromamba.
+# A name is a file in requirements/. A Python application needs a line such as "# python=3.12", and micromamba.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 mkdir -p "$1"

@@ -120,7 +120,7 @@ CASES = {"bug:" + name: case for name, case in {
     **without_database("running_is_done", TWIN_THEN_ERROR),
     "running_is_done_in_node": node("running_is_done", TWIN_THEN_ERROR),
     "celery_pop_of_payment": fails("cut after the request", *temporary("members.sql", *OWN_REDIS, "--enqueue",
-                                                                      "python3 tasks.py pay {id}", "--", *POOL)),
+                                                                       "python3 tasks.py pay {id}", "--", *POOL)),
     "flush_after_mail": celery("flushes", "kill after the mail"),
     "flush_after_error": celery("flushes", "fail before the mail"),
     "unconfirmed": fails("cut at the publish", *temporary("members.sql", "--queue", "celery", "--task", "ship",

@@ -274,7 +274,7 @@ if ("setSourceMapsSupport" in Module && typeof Module.setSourceMapsSupport === "
   Module.setSourceMapsSupport(true, { nodeModules: WORKING_FOLDER.includes("/node_modules/"), generatedCode: true });
 else process.setSourceMapsEnabled(true);
 watchClients();
-module.require(path.join(__dirname, "ackboard_log_statements.cjs")).listeners.push(logSqlite);
+require(path.join(__dirname, "ackboard_log_statements.cjs")).listeners.push(logSqlite);
 // The hook slows down every promise, so it stays off while the consumer starts.
 before(net.Server.prototype, "emit", (_, event) => event === "connection" && hook.enable());
 if (!process.env.ACKBOARD_IS_ENDPOINT) {

@@ -1,5 +1,6 @@
 #include "try/process/spring/jar_file.hpp"
 
+#define ZLIB_CONST  // as in the other files that may share this unit
 #include <minizip/unzip.h>
 
 #include <array>

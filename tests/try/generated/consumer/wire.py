@@ -9,7 +9,7 @@ def variable(name):
 
 
 class JsonOptions:
-    strict, object_hook, object_pairs_hook = True, None, None
+    strict, object_hook, object_pairs_hook, array_hook = True, None, None, None
     parse_float, parse_int, parse_constant = float, int, float
 
 
