@@ -48,7 +48,7 @@ def measure(program, folder, words, programs=Path(sys.prefix), counts=False, **v
             output = trial.stdout.read()
             os.waitid(os.P_PID, trial.pid, os.WEXITED | os.WNOWAIT)
             ticks = Path(f"/proc/{trial.pid}/stat").read_text().rpartition(")")[2].split()[11:13]
-        if trial.returncode != 0:
+        if trial.returncode != 0 and "Nothing else went wrong" not in " ".join(output.split()):  # or has only questions
             sys.exit(f"{program} exits with status {trial.returncode}:\n{output}")
         return Cost(time.monotonic() - start, sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK"),
                     int.from_bytes(counter.read(), sys.byteorder),

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the README's first command with environment.yml, which has newer libraries than Debian, and then compiles all programs,
-# tests and benchmarks with them. Any warning fails. CI runs this; it needs micromamba, but neither root nor namespaces.
+# tests and benchmarks with them. Any warning fails. It needs micromamba, but neither root nor namespaces.
 set -euo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.."
 source tests/systems/common.sh

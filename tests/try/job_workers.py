@@ -19,7 +19,7 @@ from suite import main, needs
 ACKBOARD, INSTALLED = Path(sys.argv.pop(1)).resolve(), Path(sys.argv.pop(1)).resolve()
 WORKERS = Path(__file__).resolve().with_suffix("")
 PAGE = WORKERS.parents[2] / "docs/try-workers.md"
-PASS, FAIL = 0, 1
+PASS, FAIL, QUESTION = 0, 1, 3
 
 
 def command_of(library):
@@ -146,8 +146,8 @@ class Unlisted(Installed):
         entries = (WORKERS.parents[2] / "try/core/known_queues.jsonc").read_text()
         self.assertNotRegex(entries, "(?i)django.q|dbos|taskiq")
 
-    def test_results_are_a_stated_guess(self):
-        self.fault(self.DJANGO_Q, "fail at the 4th query", PASS, "django_q_task is the state of your queue")
+    def test_results_are_a_question(self):
+        self.fault(self.DJANGO_Q, "fail at the 4th query", QUESTION, "whether django_q_task is the state of your queue")
 
     def test_the_guess_never_overrides_a_contract(self):
         text = self.fault(self.DJANGO_Q, "republish after the acknowledgment", FAIL, "django_q_task",
@@ -155,11 +155,11 @@ class Unlisted(Installed):
         self.assertNotIn("the state of your queue", text)
 
     def test_a_state_in_a_second_table(self):
-        self.fault(self.DBOS, "kill after the 2nd commit", PASS, "dbos.workflow_status")
+        self.fault(self.DBOS, "kill after the 2nd commit", QUESTION, "whether dbos.workflow_status is the state")
         self.fault(self.DBOS, "kill after the 2nd commit", FAIL, "ledger twice", BROKEN="1")
 
     def test_a_stream(self):
-        self.fault(self.TASKIQ, "fail at the query", PASS, "PASS: ")
+        self.fault(self.TASKIQ, "fail at the query", QUESTION, "Nothing else went wrong.* is the state of your queue")
         self.fault(self.TASKIQ, "cut after the commit", FAIL, "ledger twice", BROKEN="1")
 
 
@@ -187,7 +187,8 @@ class Store(Installed):
     folder = WORKERS.with_name("large")
 
     def test_a_correct_store_keeps_its_processes(self):
-        text = self.trial(None, PASS, "PASS: ", "--quick", "--verbose", command="store.json")
+        contract = '{"accept": {"store_order[status=new]": ["declined"]}}'  # it keeps the order of a declined card
+        text = self.trial(None, PASS, "PASS: ", "--quick", "--verbose", "--contract", contract, command="store.json")
         self.assertLessEqual(int(re.search(r"for (\d+) starts", text)[1]), 30)
 
     def test_each_bug_fails(self):
