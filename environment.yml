@@ -47,4 +47,4 @@ dependencies:
   - parallel
   - pika
   - postgresql
-  - python >=3.15
+  - python >=3.14  # conda-forge has no jsonschema for 3.15 yet

@@ -258,7 +258,7 @@ def pushes(event):
 
 def pop_jobs():
     import redis
-    store = redis.from_url(os.environ["REDIS_URL"])
+    store = redis.from_url(os.environ["REDIS_URL"], socket_timeout=None)
     while True:
         order = store.brpop("jobs")[1].decode()
         try:

@@ -63,7 +63,7 @@ def notify(order):
 
 def redis():
     import redis as library
-    return library.Redis.from_url(os.environ["REDIS_URL"], decode_responses=True)
+    return library.Redis.from_url(os.environ["REDIS_URL"], decode_responses=True, socket_timeout=None)
 
 
 @handler

@@ -20,7 +20,7 @@ def postgres(autocommit=True):
 
 def queue():
     import redis
-    return redis.Redis.from_url(os.environ["REDIS_URL"])
+    return redis.Redis.from_url(os.environ["REDIS_URL"], socket_timeout=None)
 
 
 def shop():
