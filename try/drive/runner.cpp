@@ -263,6 +263,7 @@ class Runner {
     if (!judged_) judged_ = history_;
     if (waiter_.is_over_budget())
       judged_->traits.notes.emplace("--budget ended before the search for the lines of code.");
+    const bool had_verdict = std::exchange(waiter_.skipper.has_verdict, true);
     for (const FaultSchedule& schedule : schedules) {
       if (!loop_.is_ok() || waiter_.is_over_budget()) break;
       locator_.begin_run();
@@ -270,6 +271,7 @@ class Runner {
       locator_.end_run();
       if (loop_.is_ok() && schedule.target_role == JobRole::declined) co_await driver_.finish_declined();
     }
+    waiter_.skipper.has_verdict = had_verdict;
     co_await waiter_.retire_all();
   }
 

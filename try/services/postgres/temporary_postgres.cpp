@@ -95,6 +95,8 @@ void TemporaryPostgres::start(std::uint16_t port) {
                                    "",
                                    "-c",
                                    "dynamic_shared_memory_type=mmap"};
+  // Skipped time would otherwise start a vacuum process and wake the background writer all the time.
+  command.insert(command.end(), {"-c", "autovacuum_naptime=15min", "-c", "bgwriter_delay=10s"});
   for (const auto& [name, value] : settings_)
     command.insert(command.end(), {"-c", std::string(name).append("=").append(value)});
   run(std::move(command),
