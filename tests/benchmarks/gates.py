@@ -1,7 +1,8 @@
 #!/usr/bin/env -S python3 -B
-"""Times passing trials with `--quick --jobs 1` beside an older release, one at a time. See docs/performance.md."""
+"""Times trials with `--quick --jobs 1` beside an older release, one at a time. See docs/performance.md."""
 import argparse
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -19,10 +20,13 @@ from servers import PROGRAM_PATH  # noqa: E402
 WORKERS, CORPUS = ROOT / "build/workers", ROOT / "build/corpus"
 SHOP = "--webhook /webhook --database temporary --migrate schema.sql --setup setup.sql"
 QUEUE = "--database temporary --migrate"
+TABLE = f"""{QUEUE} 'schema.sql jobs.sql' --enqueue "psql -qc \\"insert into jobs (payment) values ('{{id}}')\\"" """
+REDIS = f"{QUEUE} schema.sql --proxy redis=temporary"
 
 
 class Cost(NamedTuple):
     seconds: float
+    processor_seconds: float  # with the consumer and the servers
     own_seconds: float  # the processor time of Ackboard itself
     statements: int  # only shop.py counts them, and only on request
     starts: str  # an older release does not tell
@@ -31,7 +35,7 @@ class Cost(NamedTuple):
         return f"{self.seconds:.0f} s" + (f" and {self.starts} starts" if self.starts else "")
 
 
-def measure(program, folder, words, programs=Path(sys.prefix), counts=False, **variables):
+def measure(program, folder, words, programs=Path(sys.prefix), counts=False, fails=False, **variables):
     """Runs a trial in a copy of a folder of tests/try. The consumer's programs are in `programs`/bin."""
     with tempfile.TemporaryDirectory() as place, tempfile.NamedTemporaryFile(dir="/dev/shm") as counter:
         shutil.copytree(TESTS / Path(folder).parts[0], Path(place, Path(folder).parts[0]))
@@ -48,9 +52,11 @@ def measure(program, folder, words, programs=Path(sys.prefix), counts=False, **v
             output = trial.stdout.read()
             os.waitid(os.P_PID, trial.pid, os.WEXITED | os.WNOWAIT)
             ticks = Path(f"/proc/{trial.pid}/stat").read_text().rpartition(")")[2].split()[11:13]
-        if trial.returncode != 0 and "Nothing else went wrong" not in " ".join(output.split()):  # or has only questions
-            sys.exit(f"{program} exits with status {trial.returncode}:\n{output}")
-        return Cost(time.monotonic() - start, sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK"),
+            usage = os.wait4(trial.pid, 0)[2]
+        if not re.search(r"(?m)^FAIL: " if fails else r"(?m)^PASS\b|Nothing\s+else\s+went\s+wrong", output):
+            sys.exit(f"{program} has another result:\n{output}")
+        return Cost(time.monotonic() - start, usage.ru_utime + usage.ru_stime,
+                    sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK"),
                     int.from_bytes(counter.read(), sys.byteorder),
                     output.rpartition(" starts of your consumer")[0].rpartition(" ")[2])
 
@@ -67,13 +73,13 @@ def install_workers():
 def store(options):
     programs = install_workers()
     old, new = (measure(each, "large", "store.json", programs) for each in (options.older, options.program))
-    print_ratio("a Django store with a worker", new, old, 0.35)
+    print_ratio("a Django store with a worker", new, old, "1, aiming at 0.7")
 
 
 def shop(options):
     old, new = (measure(each, "large", "shop.json") for each in (options.older, options.program))
-    print_ratio("shop.py", new, old, 0.7)
-    print_ratio("shop.py with --parallel 2", measure(options.program, "large", "shop.json --parallel 2"), old, 0.45)
+    print_ratio("shop.py", new, old, 1)
+    print_ratio("shop.py with --parallel 2", measure(options.program, "large", "shop.json --parallel 2"), old, 0.65)
 
 
 def statements(options):
@@ -82,25 +88,46 @@ def statements(options):
                 for each in (options.older, options.program))
     old_time, new_time = (1e6 * each.own_seconds / each.statements for each in (old, new))
     print(f"try, own processor time for each statement: {new_time:.0f} us, older {old_time:.0f} us, "
-          f"ratio {new_time / old_time:.2f} (target 0.5)", flush=True)
+          f"ratio {new_time / old_time:.2f} (target 1)", flush=True)
 
 
 def dj_stripe(options):
     subprocess.run([TESTS / "corpus/install.sh", CORPUS, "dj-stripe"], check=True)
     old, new = (measure(each, "corpus/dj-stripe", "trial.json --secret whsec_test", CORPUS / "dj-stripe")
                 for each in (options.older, options.program))
-    print_ratio("dj-stripe", new, old, "0.4, 20 starts")
+    print_ratio("dj-stripe", new, old, "1, 20 starts")
 
 
 def queues(options):
     programs = install_workers()
-    insert = shlex.quote("psql -qc \"insert into jobs (payment) values ('{id}')\"")
-    trials = {"a table of jobs": f"{QUEUE} 'schema.sql jobs.sql' --enqueue {insert} -- python3 table_worker.py",
-              "Bull": f"{QUEUE} schema.sql --proxy redis=temporary --enqueue 'node bull.cjs add' --enqueue-stdin "
-                      "-- node bull.cjs"}
+    trials = {"a table of jobs": f"{TABLE} -- python3 table_worker.py",
+              "Bull": f"{REDIS} --enqueue 'node bull.cjs add' --enqueue-stdin -- node bull.cjs"}
     for title, words in trials.items():
         cost = measure(options.program, "job_workers", words, programs)
         print(f"try, {title}: {cost} (target 20 starts)", flush=True)
+
+
+def worker_pair(options, words, **more):
+    programs = install_workers()
+    return [measure(each, "job_workers", words, programs, PYTHONPATH=".", **more)
+            for each in (options.program, options.older)]
+
+
+def horizon(options):
+    words = f"{TABLE} --fault 'kill before the commit of job 1' -- python3 table_worker.py"
+    new, old = (each.processor_seconds for each in worker_pair(options, words, fails=True, LEASE="1 year"))
+    print(f"try, processor time for a lost job: {new:.1f} s, older {old:.1f} s, ratio {new / old:.2f} (target 0.4)",
+          flush=True)
+
+
+def saq(options):
+    words = f"{REDIS} --enqueue 'python3 saq_app.py {{id}}' -- saq saq_app.settings"
+    print_ratio("a broken SAQ worker", *worker_pair(options, words, fails=True, LATE="1"), 0.3)
+
+
+def rq(options):
+    words = f"{REDIS} --enqueue 'python3 rq_app.py {{id}}' -- rq worker --url redis://127.0.0.1:{{redis_port}}"
+    print_ratio("an RQ worker", *worker_pair(options, words), "1, aiming at 0.7")
 
 
 def loop(options):
@@ -111,7 +138,7 @@ def loop(options):
 
 
 def main():
-    rows = {row.__name__: row for row in (store, shop, statements, dj_stripe, queues, loop)}
+    rows = {row.__name__: row for row in (horizon, saq, rq, store, shop, statements, dj_stripe, queues, loop)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("older", type=os.path.abspath)

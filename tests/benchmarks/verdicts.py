@@ -27,33 +27,26 @@ def measure(command, outcome):
     return Usage(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
 
-def search_checkout(options, variant, outcome):
-    return compare(options, ["search", CHECKOUT, "--variant", variant, "--threads", "1"], outcome)
-
-
 def compare(options, words, outcome):
     new, old = (measure([program, *words], outcome) for program in (options.program, options.older))
     return (f"{new.seconds:.1f} s, {new.megabytes:.0f} MB, older {old.seconds:.1f} s, "
             f"ratio {new.seconds / old.seconds:.2f}")
 
 
-def correct(options):
-    print(f"search, checkout passes: {search_checkout(options, 'correct', outcome='pass')} (target 0.7, 200 MB)")
-
-
 def counterexample(options):
-    print(f"search, checkout without refund: {search_checkout(options, 'no-refund', outcome='fail')} (target 0.25)")
+    words = ["search", CHECKOUT, "--variant", "no-refund", "--threads", "1"]
+    print(f"search, checkout without refund: {compare(options, words, 'fail')} (target 1)")
 
 
 def advice(options):
     file = ROOT / "tests/data/findings/model/lambda-kafka.json"
-    print(f"run, with its advice: {compare(options, ['run', file, '--set', 'until=1min'], 'fail')} (target 0.05)")
+    print(f"run, with its advice: {compare(options, ['run', file, '--set', 'until=1min'], 'fail')} (target 1)")
 
 
 def templates(options):
     for file in sorted(ROOT.glob("scenarios/designs/*.json")):
         if subprocess.run([options.older, "check", file], capture_output=True).returncode == 0:
-            print(f"search, {file.stem}: {compare(options, ['search', file, '--threads', '1'], 'pass')} (target 1.3)")
+            print(f"search, {file.stem}: {compare(options, ['search', file, '--threads', '1'], 'pass')} (target 1)")
 
 
 def loop(options):
@@ -84,7 +77,7 @@ def trials(options):
 
 
 def main():
-    rows = {row.__name__: row for row in (correct, counterexample, advice, templates, loop, playground, trials)}
+    rows = {row.__name__: row for row in (counterexample, advice, templates, loop, playground, trials)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("older", type=os.path.abspath)

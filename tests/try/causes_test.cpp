@@ -3,6 +3,7 @@
 
 #include "tests/try/shared_servers.hpp"
 #include "try/core/guess/evidence_order.hpp"
+#include "try/diagnosis/steps.hpp"
 #include "try/kinds.hpp"
 #include "try/verdict.hpp"
 
@@ -65,6 +66,23 @@ TEST_CASE("a mail is not called unrecorded if a redelivery is recognized") {
   CHECK(cause_beside(Outcome::holds) != "unrecorded_mail");
   CHECK(cause_beside(Outcome::twice) == "unrecorded_mail");
   CHECK(cause_beside(Outcome::holds) != "unrecorded_mail");
+}
+
+TEST_CASE("the story shows both charges, however many other damaged steps lie nearer to the fault") {
+  TrialRow row;
+  row.faults = {{FaultAction::kill, {MomentKind::committed}}};
+  const auto add_attempt = [&](bool charges_first) {
+    const StoryLine charge{.text = "charge", .moment = Moment{MomentKind::requested}, .has_damage = true};
+    if (charges_first) row.story.push_back(charge);
+    for (const char* const table : {"invoices", "orders", "receipts"})
+      row.story.push_back(
+          {.text = table, .moment = Moment{MomentKind::queried}, .request = table, .has_damage = true});
+    if (!charges_first) row.story.push_back(charge);
+  };
+  add_attempt(true);
+  row.story.push_back({.text = "kill", .kind = StoryLine::Kind::fault});
+  add_attempt(false);
+  CHECK(steps_of_run(row) == Names{"charge", "orders", "receipts", "kill", "invoices", "charge"});
 }
 
 TEST_CASE("a job that should have followed the commit is the cause, and no relay") {

@@ -138,13 +138,16 @@ class Unlisted(Installed):
     TASKIQ = ("--migrate schema.sql --proxy redis=temporary --enqueue 'python3 taskiq_app.py {id}' "
               "-- taskiq worker taskiq_app:broker --workers 1")
 
+    SAQ = ("--migrate schema.sql --proxy redis=temporary --enqueue 'python3 saq_app.py {id}' "
+           "-- saq saq_app.settings")
+
     def fault(self, command, fault, status, pattern, *options, **variables):
         return self.trial(None, status, pattern, "--database", "temporary", "--horizon", "15min", *options,
                           "--fault", fault + " of job 1", command=command, **variables)
 
     def test_they_have_no_entry(self):
         entries = (WORKERS.parents[2] / "try/core/known_queues.jsonc").read_text()
-        self.assertNotRegex(entries, "(?i)django.q|dbos|taskiq")
+        self.assertNotRegex(entries, "(?i)django.q|dbos|saq|taskiq")
 
     def test_results_are_a_question(self):
         self.fault(self.DJANGO_Q, "fail at the 4th query", QUESTION, "whether django_q_task is the state of your queue")
@@ -161,6 +164,12 @@ class Unlisted(Installed):
     def test_a_stream(self):
         self.fault(self.TASKIQ, "fail at the query", QUESTION, "Nothing else went wrong.* is the state of your queue")
         self.fault(self.TASKIQ, "cut after the commit", FAIL, "ledger twice", BROKEN="1")
+
+    def test_a_second_worker_that_is_paused_in_its_library_ends_the_wait(self):
+        # Its request stops the clock, so a longer wait would be in real time, and would outlast its socket timeout.
+        text = self.fault(self.SAQ, "overlap before the request", QUESTION,
+                          "pauses the second copy here.* The first copy continues")
+        self.assertNotIn("TimeoutError", text.partition("The first copy continues")[0])
 
 
 class FollowUp(Installed):

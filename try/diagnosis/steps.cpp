@@ -14,7 +14,7 @@ namespace ackboard::trial {
 namespace {
 
 // How much a step tells, most first.
-enum class Weight : std::uint8_t { fault, damage, turn, context, other, none };
+enum class Weight : std::uint8_t { fault, money, damage, turn, context, other, none };
 
 // The table of "billing.orders.status" may be "orders" or "status".
 bool names_changed_place(const TrialRow& row, const StoryLine& line) {
@@ -69,6 +69,7 @@ class StepChooser {
     if (!line.moment) return (follows_fault && is_stuck_) || precedes_fault ? Weight::turn : Weight::other;
     const MomentKind kind = line.moment->kind;
     if (!jobs_.contains(line.moment->job) || kind == MomentKind::connecting) return Weight::none;
+    if (line.has_damage && kind == MomentKind::requested) return Weight::money;
     const bool is_of_place = names_changed_place(row_, line);
     if (line.has_damage || (is_of_place && kind == MomentKind::written)) return Weight::damage;
     if (precedes_fault && !is_extra(row_.faults.front().action)) return Weight::turn;

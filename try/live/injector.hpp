@@ -49,6 +49,8 @@ class Injector : private TrialContext {
   // Call this only after the runs without faults.
   const WarmUpSteps& warm_up_steps() { return warm_up_ ? *warm_up_ : warm_up_.emplace(history); }
 
+  // A paused second copy goes on only after the source has ended the pause of the first one.
+  [[nodiscard]] bool pauses_second_copy() const { return yielding_requests_ > 0; }
   [[nodiscard]] Elapsed last_hit_at() const { return last_hit_at_; }
   [[nodiscard]] ConsumerPointer last_hit() const { return last_hit_.lock(); }
 
@@ -102,6 +104,7 @@ class Injector : private TrialContext {
   Elapsed database_free_at_{0};  // in a saturated run
   bool is_database_stalled_ = false;
   bool is_race_over_ = false;
+  int yielding_requests_ = 0;
   std::size_t mentions_at_delivery_ = 0;
   std::map<std::string, std::uint32_t> effects_of_start_;  // how many of each form a start has without faults
   struct LastingError {

@@ -298,7 +298,9 @@ bool Injector::waits_for_first_copy(MomentKind point, const Job& job, const Cons
 Task<> Injector::yield_to_first_copy(Run& run) {
   const ConsumerPointer first = last_hit();
   announce(run, "Ackboard pauses the second copy here until the first has gone on.");
+  ++yielding_requests_;
   while (run.is_duplicating && loop.is_ok()) co_await loop.changed(Timeouts::kFastPoll);
+  --yielding_requests_;
   if (first) co_await waiter_.until_idle(first, waiter_.blocked_window(), Timeouts::kIdleLimit);
 }
 

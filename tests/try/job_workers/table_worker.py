@@ -1,4 +1,4 @@
-"""A correct worker on a table of jobs with a lease of five minutes."""
+"""A correct worker on a table of jobs with a lease of five minutes. With LEASE, it can be another one."""
 import logging
 import os
 import time
@@ -9,9 +9,9 @@ from credit import credit
 
 db = psycopg.connect(os.environ["DATABASE_URL"], autocommit=True)
 while True:
-    job = db.execute("""update jobs set locked_until = now() + interval '5 min'
+    job = db.execute("""update jobs set locked_until = now() + %s::interval
                         where id = (select id from jobs where locked_until <= now() limit 1 for update skip locked)
-                        returning id, payment""").fetchone()
+                        returning id, payment""", [os.environ.get("LEASE", "5 min")]).fetchone()
     if not job:
         time.sleep(1)
         continue

@@ -97,8 +97,12 @@ std::string damage_text(const Damage& damage) {
          damage.verb;
 }
 
-// Writes "payments 1 and 3 charged twice, payment 2 never counted", and the same as data.
-RunFinding finding_of(const Damages& damages, bool is_serial) {
+// Writes "payments 1 and 3 charged twice, payment 2 never counted", and the same as data. Money comes first.
+RunFinding finding_of(Damages damages, bool is_serial) {
+  std::ranges::stable_partition(damages, [](const Damage& each) {
+    return each.harm == Harm::duplicate_charge || each.harm == Harm::missing_charge ||
+           each.harm == Harm::wrong_charge || each.harm == Harm::reversed_charge;
+  });
   RunFinding finding;
   std::set<std::uint32_t> jobs;
   std::set<std::string> further;

@@ -147,8 +147,10 @@ class EnqueueSource : public Source, private SourceContext {
     // Without a lease, a second worker that has polled a few times will never get the job.
     const auto is_only_polling = [&] { return !may_have_lease && traits.last_query_at > started_at; };
     const Millis polls = std::max({Timeouts::kGrace, options.wait, 2 * longest_job_});
+    // The second worker may be paused at a step of its library, before it reaches the handler.
+    const auto has_arrived = [&] { return copy.is_at_work(job) || injector.pauses_second_copy(); };
     for (wait.restart();
-         is_pending() && !copy.is_at_work(job) && !wait.has_passed(limit, wait.skips() ? usual : limit);) {
+         is_pending() && !has_arrived() && !wait.has_passed(limit, wait.skips() ? usual : limit);) {
       if (is_only_polling()) limit = std::min(limit, wait.elapsed() + polls);
       const Skipper::Hold release = waiter.skipper.release_paused_request();
       co_await wait.step(Timeouts::kFastPoll, limit);
