@@ -114,6 +114,22 @@ TEST_CASE("a command confirms the advice for equal failures once", "[slow]") {
   CHECK(second.evidence.find("The search passes") == std::string::npos);
 }
 
+TEST_CASE("many equal failures share one budget for trying the given advice", "[slow]") {
+  AdviceLedger ledger;
+  const auto advice_for = [&](int jobs) {
+    return fix_for_run(variants_of(shop_scenario(jobs, 0, "none")).front(), 1, {.advice = &ledger}).value();
+  };
+  const FixAdvice first = advice_for(20);
+  const FixAdvice screened = advice_for(21);
+  CHECK(ledger.screened_events > 0);
+  const std::uint64_t spent = ledger.spent_events, used_up = ledger.screened_events = UINT64_MAX / 2;
+  const FixAdvice unscreened = advice_for(22);
+  CHECK(ledger.screened_events == used_up);
+  CHECK(ledger.spent_events == spent);
+  CHECK(unscreened.advice == first.advice);
+  CHECK(unscreened.evidence == screened.evidence);
+}
+
 TEST_CASE("a command whose budget for advice is spent still gives advice that passes the run") {
   AdviceLedger ledger{.given = {}, .spent_events = UINT64_MAX / 2};
   const FixAdvice fix =

@@ -14,7 +14,8 @@ struct AdviceLedger {
     std::vector<Remedy> changes;
   };
   std::vector<Given> given;
-  std::uint64_t spent_events = 0;
+  std::uint64_t spent_events = 0;     // to find and confirm advice
+  std::uint64_t screened_events = 0;  // to try given advice with other faults on later boards
 };
 
 }  // namespace ackboard

@@ -17,6 +17,8 @@ namespace {
 
 // After this many events, a command confirms no more advice, and looks for each with a smaller budget.
 constexpr std::uint64_t kEventsOfCommand = 2 * kLimitsOfAdvice.events;
+// After this many, given advice only has to get the next run through, as its sentence says.
+constexpr std::uint64_t kEventsOfReuse = kLimitsOfAdvice.events;
 constexpr std::uint64_t kEventsOfUnconfirmedAdvice = kLimitsOfAdvice.events / 4;
 
 bool is_same_change(const Remedy& one, const Remedy& other) {
@@ -70,10 +72,10 @@ class RunAdviser {
     return run.met && !run.interrupted && run.outcome.fault.empty();
   }
 
-  [[nodiscard]] std::optional<BriefRepair> search_from(const std::vector<Remedy>& start,
-                                                       bool confirms) const {
+  [[nodiscard]] std::optional<BriefRepair> search_from(const std::vector<Remedy>& start, bool confirms,
+                                                       std::uint64_t* spent_events) const {
     const BriefLimits limits{confirms ? kLimitsOfAdvice.events : kEventsOfUnconfirmedAdvice,
-                             kLimitsOfAdvice.allows, confirms, confirms ? &ledger_.spent_events : nullptr};
+                             kLimitsOfAdvice.allows, confirms, spent_events};
     return brief_repair(variant_, {options_, false}, limits, nullptr, start);
   }
 
@@ -102,6 +104,19 @@ class RunAdviser {
     return own;
   }
 
+  [[nodiscard]] std::optional<Repair> repair_that_passes(std::vector<Remedy> changes) const {
+    std::optional<TriedDesign> design =
+        Screener(variant_, {options_}).read(changed_document(variant_, changes), changes);
+    if (!design || !passes(run_of(design->variant))) return std::nullopt;
+    return repair_with(variant_, std::move(changes), std::move(*design), {});
+  }
+
+  [[nodiscard]] std::optional<BriefRepair> without_screen(const std::vector<Remedy>& changes) const {
+    std::optional<Repair> repair = repair_that_passes(changes);
+    if (!repair || repair->added_cost > 0) return std::nullopt;
+    return BriefRepair{BriefRepair::Standing::unchecked, std::move(*repair)};
+  }
+
   // The latest advice for the same violations that fits this board, if it is free and passes the screen here.
   [[nodiscard]] std::optional<BriefRepair> reuse_advice(const MeasureList& violated) const {
     for (std::size_t at = ledger_.given.size(); at-- > 0;) {
@@ -109,7 +124,8 @@ class RunAdviser {
       const std::vector<Remedy> own =
           given.violated == violated ? own_form_of(given.changes) : std::vector<Remedy>{};
       if (own.empty()) continue;
-      std::optional<BriefRepair> found = search_from(own, false);
+      if (ledger_.screened_events >= kEventsOfReuse) return without_screen(own);
+      std::optional<BriefRepair> found = search_from(own, false, &ledger_.screened_events);
       const bool fits = found && found->repair.added_cost == 0 && found->repair.screening.passes &&
                         std::equal(own.begin(), own.end(), found->repair.changes.begin(),
                                    found->repair.changes.end(), is_same_change);
@@ -133,7 +149,9 @@ class RunAdviser {
     std::optional<Repair> quick = is_only_slow ? repair_of_run(variant_, options_) : std::nullopt;
     const std::vector<Remedy> start = quick ? quick->changes : std::vector<Remedy>{};
     const bool confirms = ledger_.spent_events < kEventsOfCommand && !was_given(start);
-    std::optional<BriefRepair> found = confirms || !quick ? search_from(start, confirms) : std::nullopt;
+    std::optional<BriefRepair> found =
+        confirms || !quick ? search_from(start, confirms, confirms ? &ledger_.spent_events : nullptr)
+                           : std::nullopt;
     if (found || quick) ledger_.given.push_back({violated, quick ? start : found->repair.changes});
     const bool is_confirmed = found && found->standing == BriefRepair::Standing::confirmed;
     if (!quick || (is_confirmed && needed_part_of(found->repair).added_cost <= quick->added_cost))
@@ -145,12 +163,10 @@ class RunAdviser {
   // run's own failure first, so the earliest changes are kept, although a later one may get this run through
   // too.
   [[nodiscard]] Repair needed_part_of(Repair repair) const {
-    Screener screen(variant_, {options_});
     const auto keep_if_enough = [&](std::vector<Remedy> fewer) {
-      std::optional<TriedDesign> design = screen.read(changed_document(variant_, fewer), fewer);
-      if (!design || !passes(run_of(design->variant))) return false;
-      repair = repair_with(variant_, std::move(fewer), std::move(*design), {});
-      return true;
+      std::optional<Repair> smaller = repair_that_passes(std::move(fewer));
+      if (smaller) repair = std::move(*smaller);
+      return smaller.has_value();
     };
     for (std::ptrdiff_t count = 1; count < std::ssize(repair.changes); ++count)
       keep_if_enough({repair.changes.begin(), repair.changes.begin() + count});
