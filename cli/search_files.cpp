@@ -19,6 +19,7 @@
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/text/search_text.hpp"
+#include "verdict/repair/advice_ledger.hpp"
 #include "verdict/search/search_out.hpp"
 
 namespace ackboard {
@@ -96,7 +97,8 @@ class SearchCheck {
     ScenarioSearch& search = *planned;
     // The rest of the budget is for the causes, for freeing memory, and with --out for reducing the jobs.
     constexpr std::int64_t kPercentOfSearchAlone = 92, kPercentOfSearch = 80;
-    const Context context = command_context(arguments_.threads, budget_of_next_file());
+    Context context = command_context(arguments_.threads, budget_of_next_file());
+    context.advice = &advice_;
     search_with_progress(search, context, console, [&](const Context& shown) {
       run_search(search, shown, arguments_.out ? kPercentOfSearch : kPercentOfSearchAlone);
     });
@@ -188,6 +190,7 @@ class SearchCheck {
   const SearchArguments& arguments_;
   Console& console_;
   Gate gate_;
+  AdviceLedger advice_;
   Clock::time_point start_ = Clock::now();
   bool has_failed_ = false, has_printed_ = false;
   bool has_short_form_ = false;  // some file is only in the table, without its limits

@@ -23,7 +23,7 @@ struct Context {
   std::function<bool(std::int64_t percent)> spent{};  // whether that share of the time budget is over
   std::function<void(const WorkDone&)> on_progress{};
   std::uint32_t threads = 1;
-  AdviceLedger* advice = nullptr;  // that the failing runs of one command share; see fix_for_run()
+  AdviceLedger* advice = nullptr;  // that the failures of one command share; see fix_for_run()
 
   [[nodiscard]] bool is_interrupted() const { return interrupt && interrupt(); }
   [[nodiscard]] bool should_stop(std::int64_t percent = 100) const {

@@ -130,6 +130,18 @@ TEST_CASE("many equal failures share one budget for trying the given advice", "[
   CHECK(unscreened.evidence == screened.evidence);
 }
 
+TEST_CASE("the searches of a command share one budget for advice", "[slow]") {
+  ScenarioSearch search =
+      search_scenario(read_scenario(shop_scenario(1, 0, "none"), {}).scenario.value(), {}, {});
+  AdviceLedger ledger;
+  find_fixes(search, {.advice = &ledger});
+  CHECK(search.variants.at(0).fix.has_value());
+  CHECK(ledger.spent_events > 0);
+  ledger.spent_events = UINT64_MAX / 2;
+  find_fixes(search, {.advice = &ledger});
+  CHECK_FALSE(search.variants.at(0).fix.has_value());
+}
+
 TEST_CASE("a command whose budget for advice is spent still gives advice that passes the run") {
   AdviceLedger ledger{.given = {}, .spent_events = UINT64_MAX / 2};
   const FixAdvice fix =

@@ -9,6 +9,7 @@
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/search/run_judge.hpp"
+#include "verdict/repair/advice_ledger.hpp"
 #include "verdict/repair/brief_repair.hpp"
 #include "verdict/search/recovery.hpp"
 #include "verdict/search/search_words.hpp"
@@ -57,7 +58,8 @@ bool worsens_own_run(const Variant& variant, const std::vector<Remedy>& changes,
 }
 
 // The search advises only a change that passes all of it, which takes more work than finding the change.
-constexpr BriefLimits kLimitsOfSearchAdvice{4 * kLimitsOfAdvice.events, kLimitsOfAdvice.allows};
+constexpr std::uint64_t kEventsOfSearchAdvice = 4 * kLimitsOfAdvice.events;
+constexpr std::uint64_t kEventsOfSearchCommand = 3 * kEventsOfSearchAdvice;
 
 }  // namespace
 
@@ -97,9 +99,11 @@ std::vector<std::string> guards_of(const Variant& original, const Repair& whole,
 }
 
 std::optional<FixAdvice> fix_for_search(const Variant& variant, const Variant& in_file,
-                                        const JudgedSearch& failed, const SearchOptions& options) {
-  const std::optional<BriefRepair> found =
-      brief_repair(variant, {options, true}, kLimitsOfSearchAdvice, &failed);
+                                        const JudgedSearch& failed, const SearchOptions& options,
+                                        AdviceLedger& ledger) {
+  if (ledger.spent_events >= kEventsOfSearchCommand) return std::nullopt;
+  const BriefLimits limits{kEventsOfSearchAdvice, kLimitsOfAdvice.allows, true, &ledger.spent_events};
+  const std::optional<BriefRepair> found = brief_repair(variant, {options, true}, limits, &failed);
   if (!found || found->standing != BriefRepair::Standing::confirmed ||
       (&in_file != &variant && worsens_own_run(in_file, found->repair.changes, options)))
     return std::nullopt;

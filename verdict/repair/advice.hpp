@@ -41,9 +41,10 @@ std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed,
 
 // Advice for a variant from variant_to_search(), whose search with these options has failed. `in_file` is
 // that variant with its own faults, whose run the advice must not make worse. The search passes with the
-// advice.
+// advice. There is none once the command has spent its budget.
 std::optional<FixAdvice> fix_for_search(const Variant& variant, const Variant& in_file,
-                                        const JudgedSearch& failed, const SearchOptions& options);
+                                        const JudgedSearch& failed, const SearchOptions& options,
+                                        AdviceLedger& ledger);
 
 // Points to `ackboard fix`, after advice or in its place.
 std::string fix_command_sentence(const VariantHead& variant, bool has_advice);

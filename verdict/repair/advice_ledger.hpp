@@ -1,4 +1,4 @@
-// What the failing runs of one command share, so that a folder of failures costs little more than one.
+// What the failures of one command share, so that a folder of failures costs little more than one.
 #pragma once
 
 #include <cstdint>

@@ -11,16 +11,18 @@
 #include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/report.hpp"
+#include "verdict/repair/advice_ledger.hpp"
 
 namespace ackboard {
 
 void find_fixes(ScenarioSearch& search, const Context& context, const std::vector<std::string>& known) {
   SearchOptions options = search.options;
   options.stop = [&context] { return context.should_stop(); };
+  AdviceLedger alone;
   for (VariantSearch& each : search.variants) {
     if (each.fails() && std::count(known.begin(), known.end(), each.stated->name) == 0)
       each.fix = fix_for_search(*each.stated, each.with_own_faults ? *each.with_own_faults : *each.stated,
-                                each, options);
+                                each, options, context.advice != nullptr ? *context.advice : alone);
   }
 }
 
