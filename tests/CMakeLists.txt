@@ -202,7 +202,7 @@ if(ackboard_has_try)
   endforeach()
   ackboard_script_test("try tests a Celery worker" extended-try try/job_workers.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/workers" Sample)
-  foreach(part Spring SpringAmqp Go Apache)
+  foreach(part Spring SpringAmqp SpringTimer Go Apache)
     ackboard_script_test("Java and Go consumers: ${part}" long-kafka try/kafka_clients.py $<TARGET_FILE:ackboard>
                          "${PROJECT_SOURCE_DIR}/build/kafka" ${part})
   endforeach()

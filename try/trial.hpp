@@ -221,6 +221,7 @@ struct TrialRow {
   std::set<Harm> harms{};            // what `found` describes; read this instead of parsing the text
   bool lacks_only_messages = false;  // its other effects are right, but a message or a mail is not
   bool is_acceptable = false;        // it fails only by differences that a contract can accept
+  bool looks_harmless = false;       // such as an extra row in a log, which must not hide a lost payment
   bool was_refused = false;          // the provider met a key that had been used for another request
   bool was_redelivered = false;      // a payment that went wrong was delivered more often than usual
   bool was_overtaken = false;        // of many jobs at once, the one that was hit

@@ -24,15 +24,6 @@ bool is_crowd_run(const TrialAnswer& answer, const TrialRow& row) {
   return answer.crowd && &row == &*answer.crowd;
 }
 
-// An extra row in a log must not hide a lost payment. This only chooses the failure to show first.
-bool may_be_harmless(const TrialAnswer& answer, const TrialRow& row) {
-  const auto is_shown_by_row = [&](const Question& each) {
-    return !each.is_suggested && std::ranges::count(each.cases, row.name, &Question::Case::fault) > 0;
-  };
-  return row.is_acceptable && std::ranges::any_of(answer.questions, &Question::is_suggested) &&
-         std::ranges::none_of(answer.questions, is_shown_by_row);
-}
-
 // Whether the consumer's requests to the provider need not all be charges.
 bool has_other_operations(const TrialAnswer& answer) {
   std::set<std::string> operations;
@@ -211,8 +202,12 @@ std::string with_request(std::string sentence, const TrialRow& row) {
 }  // namespace
 
 Gravity gravity_of(const TrialAnswer& answer, const TrialRow& row) {
-  return {is_senders_duplicate(row), may_be_harmless(answer, row), stake_of(row), is_crowd_run(answer, row),
-          row.faults.size() != 1};
+  // A row of money, such as an invoice, can be corrected. A charge has left the system.
+  const bool overcharges_card =
+      stake_of(row) == Stake::overcharge &&
+      (row.harms.contains(Harm::duplicate_charge) || row.harms.contains(Harm::wrong_charge));
+  return {is_senders_duplicate(row), row.looks_harmless,        stake_of(row),
+          !overcharges_card,         is_crowd_run(answer, row), row.faults.size() != 1};
 }
 
 std::vector<const TrialRow*> failures_of(const TrialAnswer& answer) {

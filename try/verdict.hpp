@@ -9,7 +9,7 @@
 namespace ackboard::trial {
 
 // The lower value belongs to the failure that matters more.
-using Gravity = std::tuple<bool, bool, Stake, bool, bool>;
+using Gravity = std::tuple<bool, bool, Stake, bool, bool, bool>;
 Gravity gravity_of(const TrialAnswer& answer, const TrialRow& row);
 
 // The runs that fail, without the known failures of a baseline. The worst damage comes first. Of equally bad

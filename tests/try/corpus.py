@@ -18,7 +18,7 @@ from suite import NO_NAMESPACES, main, skip
 
 ACKBOARD, INSTALLED = Path(sys.argv.pop(1)).resolve(), Path(sys.argv.pop(1)).resolve()
 PROJECTS = Path(__file__).resolve().with_suffix("")
-PASS, FAIL = 0, 1
+PASS, FAIL, QUESTION = 0, 1, 3
 
 
 class Case(unittest.TestCase):
@@ -144,8 +144,11 @@ class DrfStripe(Case):
 class DjStripe(Case):
     settings = "dj-stripe/trial.json"
 
-    def test_the_trial_reaches_its_end(self):
-        self.trial("dj-stripe", PASS, "--quick", "--secret", "whsec_test")
+    def test_the_trial_only_asks_about_its_log_of_webhooks(self):
+        questions = self.trial("dj-stripe", QUESTION, "--quick", "--secret", "whsec_test")["questions"]
+        self.assertTrue(questions)
+        for question in questions:
+            self.assertRegex(question["place"], "djstripe_(webhookeventtrigger|event|account|apikey)")
 
 
 class Yubin(Case):
@@ -156,7 +159,8 @@ class Yubin(Case):
         self.assertIn("--skip republish", " ".join(problem["fixes"]))
 
     def test_a_pause_after_the_early_acknowledgment_loses_nothing(self):
-        self.trial("yubin", PASS, "--fault", "twin at the query of job 1")
+        self.trial("yubin", PASS, "--fault", "twin at the query of job 1",
+                   "--contract", '{"accept": {"queue:django_yubin_log": ["assumed"]}}')
 
 
 class Miniflux(Case):

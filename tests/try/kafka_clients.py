@@ -49,6 +49,11 @@ def spring_amqp(profiles=""):
     return Consumer("spring-amqp", ("--queue", "payments", *DATABASE, *JAR), {"SPRING_PROFILES_ACTIVE": profiles})
 
 
+def spring_timer(**variables):
+    setup = "insert into subscriptions values ('{id}')"
+    return Consumer("spring-timer", ("--cron", "--every", "5min", "--setup", setup, *DATABASE, *JAR), variables)
+
+
 def go(client, mode):
     return Consumer("go", ("--kafka", "payments", *DATABASE, "--", "bin/" + client, mode))
 
@@ -100,6 +105,12 @@ SPRING_AMQP = {
                         FAIL, "seen:"),
 }
 
+SPRING_TIMER = {
+    "kill": Case(spring_timer(), fault("kill before the commit")),
+    "missed_tick": Case(spring_timer(), fault("missed run at the start")),
+    "second_instance": Case(spring_timer(SHOP_LOCKS="false"), QUICK, FAIL, r"ledger twice.*Each instance .* own timer"),
+}
+
 GO = {
     "franz": Case(go("franz", "hasty"), ()),
     "franz_broken": Case(go("franz", "broken"), fault("fail at the query"), FAIL, "does not lead to a redelivery"),
@@ -135,6 +146,10 @@ class Spring(Trials, cases=SPRING):
 
 
 class SpringAmqp(Trials, cases=SPRING_AMQP):
+    pass
+
+
+class SpringTimer(Trials, cases=SPRING_TIMER):
     pass
 
 

@@ -47,9 +47,17 @@ TEST_CASE("a failure that may be harmless is not the first one") {
     row.is_acceptable = true;
   }
   CHECK(first_failure(answer) == &answer.rows.back());
-  answer.questions = {{"audit_log", "audit_log", {{answer.rows[1].name, {}}}},
-                      {"ledger", "ledger", {{answer.rows[0].name, {}}}, {}, false}};
+  answer.rows.back().looks_harmless = true;
   CHECK(first_failure(answer) == &answer.rows.front());
+}
+
+TEST_CASE("a duplicate charge comes before a duplicate invoice that needs no crash") {
+  TrialAnswer answer = passing_trial();
+  answer.rows = {run_of(FaultAction::fail, MomentKind::queried, Outcome::twice, {Harm::duplicate_effect}),
+                 run_of(FaultAction::kill, MomentKind::charged, Outcome::twice, {Harm::duplicate_charge})};
+  answer.rows.front().damage = {{Stake::overcharge, "invoices", "duplicate"}};
+  answer.rows.back().damage = {{Stake::overcharge, "/v1/charges", "duplicate"}};
+  CHECK(first_failure(answer) == &answer.rows.back());
 }
 
 TEST_CASE("an excerpt of source code loses its passwords, and nothing else") {

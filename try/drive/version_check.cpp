@@ -7,9 +7,11 @@
 
 namespace ackboard::trial {
 
+// A baseline needs the result too, because the trials that use it will ask the same question.
 bool VersionCheck::is_due(const History& judged) const {
   return judged.traits.further.sends_stripe_event && options.setting("stripe-version").empty() &&
-         options.fault.empty() && !judged.finished.empty() && !has_counted_failure(options, judged);
+         options.fault.empty() && !judged.finished.empty() &&
+         (options.keeps_going || !has_counted_failure(options, judged));
 }
 
 // A removed field may also be what makes the consumer ignore another event of the purchase.

@@ -18,7 +18,7 @@ build() {
 
 export MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}"
 build "$here/broker" mvn --batch-mode --quiet dependency:copy-dependencies -DoutputDirectory=libs
-for project in "$here/spring-kafka" "$here/spring-amqp" "$here/../../../examples/spring-inbox"; do
+for project in "$here/spring-kafka" "$here/spring-amqp" "$here/spring-timer" "$here/../../../examples/spring-inbox"; do
   build "$project" mvn --batch-mode --quiet package
 done
 build "$here/go" go build -o bin/ ./...

@@ -61,6 +61,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   row.extents = std::move(state.extents);
   row.lacks_only_messages = state.lacks_only_messages;
   row.is_acceptable = state.is_acceptable;
+  row.looks_harmless = state.looks_harmless;
   row.differs_only_in_dates = state.differs_only_in_dates;
   row.was_redelivered = std::ranges::any_of(run.jobs, [&](const Job& job) {
     if (run.has_sequence() && !source_has(options, SourceProperty::hides_deliveries))

@@ -9,6 +9,7 @@
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/compare/standard.hpp"
 #include "try/core/guess/operations.hpp"
+#include "try/core/guess/rating.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/dates.hpp"
@@ -224,6 +225,9 @@ EndState judge_end_state(const History& history, const Run& run, const std::set<
            each.harm == Harm::duplicate_mail;
   });
   state.is_acceptable = !has_named_damage && !run.is_stuck && !has_lost_notification;
+  state.looks_harmless =
+      state.is_acceptable && !damaging.empty() &&
+      std::ranges::all_of(damaging, [&](const Deviation& each) { return may_be_harmless(history, each); });
   state.differs_only_in_dates = has_only_dates && state.finding.harms.contains(Harm::wrong_state);
   return state;
 }

@@ -13,7 +13,8 @@ struct EndState {
   RunFinding finding{};
   std::set<DamagedPlace> damage{};
   std::map<DamagedPlace, Extent> extents{};
-  bool lacks_only_messages = false, is_acceptable = false, differs_only_in_dates = false;
+  bool lacks_only_messages = false, is_acceptable = false, looks_harmless = false,
+       differs_only_in_dates = false;
 };
 
 // Leaves out the `known` damage.
