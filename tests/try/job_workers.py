@@ -167,7 +167,7 @@ class Unlisted(Installed):
 
     def test_a_second_worker_that_is_paused_in_its_library_ends_the_wait(self):
         # Its request stops the clock, so a longer wait would be in real time, and would outlast its socket timeout.
-        text = self.fault(self.SAQ, "overlap before the request", QUESTION,
+        text = self.fault(self.SAQ, "overlap before the request", PASS,
                           "pauses the second copy here.* The first copy continues")
         self.assertNotIn("TimeoutError", text.partition("The first copy continues")[0])
 
