@@ -9,6 +9,7 @@
 #include "tests/support/changed_boards.hpp"
 #include "tests/support/long_boards.hpp"
 #include "tests/support/told.hpp"
+#include "verdict/broken_goal.hpp"
 #include "verdict/repair/advice.hpp"
 #include "verdict/repair/advice_ledger.hpp"
 #include "verdict/search/chosen_jobs.hpp"
@@ -142,8 +143,25 @@ TEST_CASE("the searches of a command share one budget for advice", "[slow]") {
   CHECK_FALSE(search.variants.at(0).fix.has_value());
 }
 
+TEST_CASE("a command stops looking for advice that it has not found three times") {
+  // The last job arrives after 9 s, so no change can meet the goal.
+  const Variant variant = variants_of(R"({"version": 1, "name": "late", "board": {
+    "shop": {"kind": "producer", "jobs": 10, "arrivals": "every 1 s"}, "queue": {"kind": "broker"},
+    "worker": {"kind": "worker", "handling_time": "5 s"}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"}],
+    "goals": {"completion_time": "< 3 s"}})")
+                              .front();
+  AdviceLedger ledger;
+  for (int file = 0; file < 5; ++file) CHECK_FALSE(fix_for_run(variant, 1, {.advice = &ledger}).has_value());
+  CHECK(ledger.fruitless.size() == 3);
+
+  const Goal& goal = *std::find_if(variant.goals.begin(), variant.goals.end(), limits_speed);
+  CHECK(explain_goal(variant.board, goal, 1).cause.find("The arrivals alone take too long") !=
+        std::string::npos);
+}
+
 TEST_CASE("a command whose budget for advice is spent still gives advice that passes the run") {
-  AdviceLedger ledger{.given = {}, .spent_events = UINT64_MAX / 2};
+  AdviceLedger ledger{.given = {}, .fruitless = {}, .spent_events = UINT64_MAX / 2};
   const FixAdvice fix =
       fix_for_run(variants_of(shop_scenario(20, 0, "none")).front(), 1, {.advice = &ledger}).value();
   CHECK(ledger.spent_events == UINT64_MAX / 2);

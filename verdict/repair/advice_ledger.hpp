@@ -14,8 +14,9 @@ struct AdviceLedger {
     std::vector<Remedy> changes;
   };
   std::vector<Given> given;
-  std::uint64_t spent_events = 0;     // to find and confirm advice
-  std::uint64_t screened_events = 0;  // to try given advice with other faults on later boards
+  std::vector<MeasureList> fruitless;  // the violated goals of each run for which no advice was found
+  std::uint64_t spent_events = 0;      // to find and confirm advice
+  std::uint64_t screened_events = 0;   // to try given advice with other faults on later boards
 };
 
 }  // namespace ackboard

@@ -19,6 +19,7 @@ namespace {
 constexpr std::uint64_t kEventsOfCommand = 2 * kLimitsOfAdvice.events;
 // After this many, given advice only has to get the next run through, as its sentence says.
 constexpr std::uint64_t kEventsOfReuse = kLimitsOfAdvice.events;
+constexpr std::ptrdiff_t kMostFruitlessSearches = 3;  // for the same violated goals
 constexpr std::uint64_t kEventsOfUnconfirmedAdvice = kLimitsOfAdvice.events / 4;
 
 bool is_same_change(const Remedy& one, const Remedy& other) {
@@ -146,6 +147,8 @@ class RunAdviser {
       if (!each.met) violated.push_back(each.goal.measure);
     }
     if (std::optional<BriefRepair> known = is_only_slow ? std::nullopt : reuse_advice(violated)) return known;
+    if (std::count(ledger_.fruitless.begin(), ledger_.fruitless.end(), violated) >= kMostFruitlessSearches)
+      return std::nullopt;
     std::optional<Repair> quick = is_only_slow ? repair_of_run(variant_, options_) : std::nullopt;
     const std::vector<Remedy> start = quick ? quick->changes : std::vector<Remedy>{};
     const bool confirms = ledger_.spent_events < kEventsOfCommand && !was_given(start);
@@ -153,6 +156,7 @@ class RunAdviser {
         confirms || !quick ? search_from(start, confirms, confirms ? &ledger_.spent_events : nullptr)
                            : std::nullopt;
     if (found || quick) ledger_.given.push_back({violated, quick ? start : found->repair.changes});
+    if (!found && !quick) ledger_.fruitless.push_back(violated);
     const bool is_confirmed = found && found->standing == BriefRepair::Standing::confirmed;
     if (!quick || (is_confirmed && needed_part_of(found->repair).added_cost <= quick->added_cost))
       return found;
