@@ -42,7 +42,9 @@ class CauseWriter {
       if (!goal_.met_by(cause_.main->value)) words.notes.push_back(say("That still misses the goal."));
     }
     const TimeShare* const arrival = account_.share_of({Spent::arrival});
-    if (cause_.kind != TimeCause::Kind::arrivals && arrival != nullptr && arrival->time > account_.allowed)
+    // Lost jobs shorten the span that a throughput allows.
+    if (cause_.kind != TimeCause::Kind::arrivals && goal_.measure->unit != Unit::rate && arrival != nullptr &&
+        arrival->time > account_.allowed)
       words.notes.push_back(say("The arrivals alone take too long for this goal."));
     if (account_.ignores_until) words.headline += " " + say("These figures ignore `until`.");
     for (const std::optional<Experiment>& other : {cause_.timer, cause_.without_faults}) {

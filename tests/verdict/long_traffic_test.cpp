@@ -160,6 +160,16 @@ TEST_CASE("a command stops looking for advice that it has not found three times"
         std::string::npos);
 }
 
+TEST_CASE("advice that is found ends a series of fruitless searches", "[slow]") {
+  const Variant variant = variants_of(shop_scenario(20, 0, "none")).front();
+  AdviceLedger ledger;
+  REQUIRE(fix_for_run(variant, 1, {.advice = &ledger}).has_value());
+  const MeasureList violated = ledger.given.at(0).violated;
+  ledger = {.given = {}, .fruitless = {violated, violated}, .spent_events = UINT64_MAX / 2};
+  CHECK(fix_for_run(variant, 1, {.advice = &ledger}).has_value());
+  CHECK(ledger.fruitless.empty());
+}
+
 TEST_CASE("a command whose budget for advice is spent still gives advice that passes the run") {
   AdviceLedger ledger{.given = {}, .fruitless = {}, .spent_events = UINT64_MAX / 2};
   const FixAdvice fix =

@@ -18,7 +18,10 @@ bool VersionCheck::is_due(const History& judged) const {
 Task<> VersionCheck::run(History& judged) {
   std::vector<FaultSchedule> schedules(1, FaultSchedule{workload_of(WorkloadKind::single, 1)});
   for (const Run& each : finished_runs(judged)) {
-    if (each.starts_with(FaultAction::sibling_events) && !each.is_stuck) schedules.push_back(each);
+    // A run that fails with all fields shows nothing about them.
+    if (each.starts_with(FaultAction::sibling_events) && !each.is_stuck &&
+        !is_break(judge_end_state(judged, each).finding.outcome))
+      schedules.push_back(each);
   }
   for (const FaultSchedule& schedule : schedules) {
     const bool fails = co_await fails_without(schedule, removed_.size());

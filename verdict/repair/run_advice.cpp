@@ -19,7 +19,7 @@ namespace {
 constexpr std::uint64_t kEventsOfCommand = 2 * kLimitsOfAdvice.events;
 // After this many, given advice only has to get the next run through, as its sentence says.
 constexpr std::uint64_t kEventsOfReuse = kLimitsOfAdvice.events;
-constexpr std::ptrdiff_t kMostFruitlessSearches = 3;  // for the same violated goals
+constexpr std::ptrdiff_t kMostFruitlessSearches = 3;  // in a row, for the same violated goals
 constexpr std::uint64_t kEventsOfUnconfirmedAdvice = kLimitsOfAdvice.events / 4;
 
 bool is_same_change(const Remedy& one, const Remedy& other) {
@@ -156,6 +156,7 @@ class RunAdviser {
         confirms || !quick ? search_from(start, confirms, confirms ? &ledger_.spent_events : nullptr)
                            : std::nullopt;
     if (found || quick) ledger_.given.push_back({violated, quick ? start : found->repair.changes});
+    if (found || quick) std::erase(ledger_.fruitless, violated);
     if (!found && !quick) ledger_.fruitless.push_back(violated);
     const bool is_confirmed = found && found->standing == BriefRepair::Standing::confirmed;
     if (!quick || (is_confirmed && needed_part_of(found->repair).added_cost <= quick->added_cost))

@@ -225,9 +225,11 @@ EndState judge_end_state(const History& history, const Run& run, const std::set<
            each.harm == Harm::duplicate_mail;
   });
   state.is_acceptable = !has_named_damage && !run.is_stuck && !has_lost_notification;
-  state.looks_harmless =
-      state.is_acceptable && !damaging.empty() &&
-      std::ranges::all_of(damaging, [&](const Deviation& each) { return may_be_harmless(history, each); });
+  const auto is_harmless_surplus = [&](const Deviation& each) {
+    return each.kind != Allowance::missing && may_be_harmless(history, each);
+  };
+  state.looks_harmless = state.is_acceptable && std::ranges::all_of(damages, &Damage::is_in_store) &&
+                         !damaging.empty() && std::ranges::all_of(damaging, is_harmless_surplus);
   state.differs_only_in_dates = has_only_dates && state.finding.harms.contains(Harm::wrong_state);
   return state;
 }
