@@ -192,7 +192,8 @@ TEST_CASE_METHOD(Worker, "a worker that does several things at once", "[rabbitmq
     options.command = {python_with_pika(), guest_program("worker.py"), "together"};
     options.settings["skip"] = "fail in a batch, sigterm";  // these can find it before the concurrent runs
     const TrialAnswer answer = run_trial(options);
-    INFO(answer.trouble << answer.output);
+    const TrialRow* const first = first_failure(answer);
+    INFO(verdict_line(answer) << (first != nullptr ? first->name : "") << answer.trouble << answer.output);
     CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
     REQUIRE(answer.crowd.has_value());
     CHECK(answer.crowd->found == "payments are never charged");
