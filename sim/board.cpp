@@ -10,6 +10,7 @@
 #include "sim/parts/end_rule_layout.hpp"
 #include "sim/parts/entity_layout.hpp"
 #include "sim/random.hpp"
+#include "sim/state.hpp"
 
 namespace ackboard {
 namespace {
@@ -54,6 +55,7 @@ class BoardMaker {
  private:
   static constexpr std::size_t kMostParts = 1000, kMostLinks = 1000, kMostFaults = 1000, kMostQueues = 200;
   static constexpr std::uint32_t kMostJobs = 100'000'000;
+  static_assert(kMostJobs <= JobRow::kMostPlaces);
 
   // Then nothing else is judged: most of what a thousandfold copy has wrong follows from that.
   bool is_too_large() {

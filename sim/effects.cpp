@@ -15,7 +15,7 @@ inline void count_required(State& state, JobId job) {
   JobRow& row = state.jobs[index(job)];
   if (--row.missing != 0) return;
   if (row.place < state.counters.last_applied_place) state.counters.order_kept = false;
-  state.counters.last_applied_place = row.place;
+  state.counters.last_applied_place = static_cast<std::uint32_t>(row.place);
 }
 
 // What a job with a status is owed changes with its transitions, so the job is judged again after each write.

@@ -16,7 +16,7 @@ struct EffectRow {  // one for each job and effect
   std::uint32_t effects = 0;
   void hash(StateHasher& to) const {
     to.add(std::min(effects, 2U));  // after the first duplicate, another changes no verdict
-    to.add_exact(first, effects);
+    to.add_exact(to.measured(first), effects);
   }
 };
 static_assert(sizeof(EffectRow) == 16);

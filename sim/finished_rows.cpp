@@ -50,14 +50,6 @@ void drop_requests(State& state, std::uint32_t referenced_delivery) {
   state.calls.drop_before(call);
 }
 
-// An offset that moves back, or a redelivered message group, reopens deliveries that were settled long ago.
-bool reopens_deliveries(const Board& board) {
-  return board.positions > 0 ||
-         std::any_of(board.queues.begin(), board.queues.end(), [&board](const BrokerQueue& queue) {
-           return board.params<BrokerParams>(queue.broker).redelivers_group;
-         });
-}
-
 // Every redrive is pending from the start of the run, or from the moment of its first dead letter.
 std::vector<bool> brokers_before_redrive(const State& state) {
   std::vector<bool> redrives(state.parts.size());
@@ -136,6 +128,13 @@ void drop_submissions(State& state) {
 }
 
 }  // namespace
+
+bool reopens_deliveries(const Board& board) {
+  return board.positions > 0 ||
+         std::any_of(board.queues.begin(), board.queues.end(), [&board](const BrokerQueue& queue) {
+           return board.params<BrokerParams>(queue.broker).redelivers_group;
+         });
+}
 
 void Simulation::drop_finished_rows() {
   const std::uint32_t referenced = first_referenced_delivery(*this);

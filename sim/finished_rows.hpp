@@ -9,6 +9,11 @@
 
 namespace ackboard {
 
+class Board;
+
+// An offset that moves back, or a redelivered message group, reopens deliveries that were settled long ago.
+bool reopens_deliveries(const Board& board);
+
 struct MessageSums {
   std::array<std::uint64_t, 6> by_state{};  // by MessageState
   std::uint64_t deliveries = 0, redeliveries = 0;

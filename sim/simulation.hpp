@@ -146,6 +146,7 @@ class Simulation {
     friend bool operator==(const StateHash&, const StateHash&) = default;
   };
   [[nodiscard]] StateHash state_hash() const { return hash_of(StateHasher::Kind::state, 0); }
+  [[nodiscard]] StateHash outcome_hash() const { return hash_of(StateHasher::Kind::outcome, 0); }
   [[nodiscard]] StateHash situation_hash() const { return hash_of(StateHasher::Kind::situation, 0); }
   // Of the state but for how late it is and what only counts: if it is the same at two moments, and nothing
   // was drawn between them, what happened between them happens again and again. Only of a board without

@@ -24,25 +24,24 @@ namespace ackboard {
 
 inline constexpr std::uint32_t kNone = 0xFFFFFFFF;  // no index
 
+// A long run keeps this row for every job, so its last fields share one word.
 struct JobRow {
+  static constexpr std::uint32_t kMostPlaces = (1U << 27U) - 1;
   Time first_published{};
-  std::uint32_t place = 0;      // among all jobs in the order of their first publish, from 1
-  std::uint32_t attempts = 0;   // keys the draws
   std::uint32_t publishes = 0;  // of all its submissions
   std::uint32_t stored = 0;     // of those, that a broker stored
   std::uint8_t missing = 1;     // effects that it is still to have; one that is to have none is never applied
-  bool has_confirms = false;    // its users await the answers of their broker
-  bool is_persistent = false;   // and ask for a place on its disk
-  bool is_mandatory = false;    // and want to know if no queue takes it
-  bool accepted = false;        // a submission of it was
-  bool told_failed = false;     // the same
-  bool is_alike = false;        // its content is that of all others whose users say so
+  bool accepted : 1 = false;    // a submission of it was
+  bool told_failed : 1 = false;     // the same
+  std::uint64_t place : 27 = 0;     // among all jobs in the order of their first publish, from 1
+  std::uint64_t attempts : 27 = 0;  // keys the draws
   void hash(StateHasher& to) const {
-    to.add_exact(first_published, place, to.history(attempts), to.history(publishes), stored, accepted,
+    to.add_exact(first_published, static_cast<std::uint32_t>(place),
+                 to.history(static_cast<std::uint32_t>(attempts)), to.history(publishes), stored, accepted,
                  told_failed);
   }
 };
-static_assert(sizeof(JobRow) == 32);
+static_assert(sizeof(JobRow) == 24);
 
 enum class SubmissionState : std::uint8_t {
   not_due,
@@ -123,7 +122,8 @@ struct MessageRow {
   std::uint8_t renamed = 0;  // how often it got a new message id
   void hash(StateHasher& to) const {
     to.add(submission, state, queue, to.limits_tries(broker) ? deliveries - spared : 0U);
-    to.add_exact(place, to.history(deliveries), to.history(spared), since, renamed);
+    to.add_exact(place, to.history(deliveries), to.history(spared),
+                 state == MessageState::settled ? to.measured(since) : since, renamed);
   }
 };
 static_assert(sizeof(MessageRow) == 48);

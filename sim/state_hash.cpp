@@ -1,4 +1,4 @@
-// Computes both hashes of a run's state. Each row declares its own fields; see state_hasher.hpp.
+// Computes the hashes of a run's state. Each row declares its own fields; see state_hasher.hpp.
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
@@ -60,7 +60,7 @@ StateHasher::StateHasher(const Simulation& simulation, Kind kind)
 
 // A delivery's number grows without end, so the recurrence hash counts back from the message's last delivery.
 void StateHasher::add_delivery(const DeliveryRow& row) {
-  add(row.message, kind_ == Kind::state
+  add(row.message, kind_ == Kind::state || kind_ == Kind::outcome
                        ? row.number
                        : simulation_.state().messages[index(row.message)].deliveries - row.number);
   const State& state = simulation_.state();

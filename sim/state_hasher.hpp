@@ -4,6 +4,10 @@
 // runs. The *recurrence hash* also ignores the clock and counters that only grow; it detects a run that
 // loops. Neither includes trace entries, event queue slots, or values that follow from hashed fields.
 //
+// The *outcome hash* is the state hash without the past times that only measures of time read. Once all
+// faults have hit, two runs with the same outcome hash end with the same outcome for every job. That does not
+// hold on a board that reopens_deliveries(), where the age of a settled message can matter again.
+//
 // The *situation hash* ignores the past, and rounds each future time to a power of two from now. It decides
 // no verdict: timed pairs use it to choose where a second fault is worth trying.
 //
@@ -30,7 +34,7 @@ std::uint64_t magnitude_of(Duration duration);
 
 class StateHasher {
  public:
-  enum class Kind : std::uint8_t { state, recurrence, situation };
+  enum class Kind : std::uint8_t { state, outcome, recurrence, situation };
   StateHasher(const Simulation& simulation, Kind kind);
 
   // Adds integers, enums, durations and times to all hashes. A time counts from now.
@@ -56,6 +60,11 @@ class StateHasher {
   template <class Value>
   [[nodiscard]] Value history(Value value) const {
     return kind_ == Kind::situation ? Value{} : value;
+  }
+  // Returns a past time that only a measure or a further fault can read, or 0 for the outcome hash.
+  template <class Value>
+  [[nodiscard]] Value measured(Value value) const {
+    return kind_ == Kind::outcome ? Value{} : value;
   }
   // Add a row of State::deliveries or State::calls, or kNone, by identity. The index only reflects history.
   void add_delivery(std::uint32_t delivery);

@@ -38,8 +38,8 @@ struct Counters {
   bool order_kept = true;                // jobs were applied in the order of first publishes
   void hash(StateHasher& to) const {
     to.add_exact(publishes, deliveries, redeliveries, effects, suppressed, provider_calls, dead_lettered,
-                 dropped, held_peak, record_rows, record_peak, wasted_time, last_settled, published_jobs,
-                 last_applied_place, order_kept);
+                 dropped, held_peak, record_rows, record_peak, to.measured(wasted_time),
+                 to.measured(last_settled), published_jobs, last_applied_place, order_kept);
   }
 };
 static_assert(sizeof(Counters) == 160);

@@ -32,7 +32,7 @@ ACKBOARD_INLINE void Attempt::start(DeliveryId id) {
   const JobId job = simulation_.state().messages[index(delivery.message)].job;
   row_ = {.started = simulation_.now(),
           .delivery = static_cast<std::uint32_t>(id),
-          .number = ++simulation_.state().jobs[index(job)].attempts,
+          .number = static_cast<std::uint32_t>(++simulation_.state().jobs[index(job)].attempts),
           .entry = delivery.entry,
           .batch = row_.batch,
           .poll_timer = row_.poll_timer,

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/entities.hpp"
+#include "sim/parts/users.hpp"
 #include "sim/queues/products.hpp"
 
 namespace ackboard {
@@ -62,8 +63,8 @@ ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
     return;
   }
   const auto answer_with = [&](What what) {
-    const bool is_returned =
-        what == What::unrouted && (state.jobs[index(job)].is_mandatory || !kind_.confirms_unrouted);
+    const bool is_returned = what == What::unrouted &&
+                             (producer_of(simulation_.board(), job).mandatory || !kind_.confirms_unrouted);
     const bool is_awaited = is_returned || simulation_.board().links[index(event.link)].confirms;
     const EntryId why = simulation_.note(what, part_id_, job, kNoMessage, event.number, event.cause);
     if (is_awaited) answer(event, what == What::refused || is_returned, why);
@@ -136,7 +137,7 @@ Time* Broker::first_like(SubmissionId id, PartId publisher) {
   const SubmissionRow& row = state.submissions[index(id)];
   const bool by_content = params_.known_by == KnownBy::content;
   if ((by_content ? row.amount : row.identity) != 0) return nullptr;
-  const bool is_alike = by_content && state.jobs[index(row.job)].is_alike;
+  const bool is_alike = by_content && producer_of(simulation_.board(), row.job).content == Content::alike;
   return &known_row(is_alike ? simulation_.board().parts[index(publisher)].first_job : row.job);
 }
 
@@ -237,8 +238,8 @@ void Broker::return_all_deliveries(EntryId cause) {
 bool Broker::outlives_crash(const MessageRow& row) const {
   if (params_.outlives_crash == OutlivesCrash::nothing) return false;
   if (part_.origin != part_id_) return !simulation_.state().submissions[index(row.submission)].lacks_confirm;
-  const JobRow& job = simulation_.state().jobs[index(row.job)];
-  return job.has_confirms && (job.is_persistent || params_.outlives_crash == OutlivesCrash::confirmed);
+  const UsersParams& producer = producer_of(simulation_.board(), row.job);
+  return producer.confirms && (producer.persistent || params_.outlives_crash == OutlivesCrash::confirmed);
 }
 
 void Broker::on_crash(EntryId cause) {

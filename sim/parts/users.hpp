@@ -11,6 +11,8 @@
 
 namespace ackboard {
 
+class Board;
+
 // What two jobs have in common, but for their ids.
 enum class Content : std::uint8_t { own, alike };
 
@@ -29,6 +31,9 @@ struct UsersParams {
   bool persistent = true;
   bool mandatory = false;
 };
+
+// The parameters of the producer that asks for this job.
+const UsersParams& producer_of(const Board& board, JobId job);
 
 struct UsersState {
   std::uint64_t

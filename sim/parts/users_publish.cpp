@@ -27,14 +27,10 @@ void Users::publish(SubmissionId id, EntryId cause) {
 
 ACKBOARD_INLINE EntryId Users::note_published(SubmissionRow& row, EntryId cause) {
   JobRow& job = job_of(row);
-  job.has_confirms = params_.confirms;
-  job.is_persistent = params_.persistent;
-  job.is_mandatory = params_.mandatory;
-  job.is_alike = params_.content == Content::alike;
   ++row.publishes;
   if (job.publishes++ == 0) {
     job.first_published = simulation_.now();
-    job.place = ++simulation_.state().counters.published_jobs;
+    job.place = ++simulation_.state().counters.published_jobs & JobRow::kMostPlaces;
   }
   row.last_published = simulation_.now();
   ++simulation_.state().counters.publishes;

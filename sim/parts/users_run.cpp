@@ -18,6 +18,10 @@ ACKBOARD_INLINE inline Time arrival_after(Time before, const Arrivals& arrivals,
 
 }  // namespace
 
+const UsersParams& producer_of(const Board& board, JobId job) {
+  return *std::any_cast<UsersParams>(&board.users_of(job).params);
+}
+
 Time arrival_of(const Simulation& simulation, JobId job) {
   const Part& users = simulation.board().users_of(job);
   const auto part = static_cast<PartId>(&users - simulation.board().parts.data());

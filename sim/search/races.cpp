@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/entities.hpp"
+#include "sim/parts/users.hpp"
 #include "sim/search/job_cycle.hpp"
 #include "sim/search/timers.hpp"
 
@@ -60,10 +61,9 @@ bool Races::is_rival(const FaultPoint& one, const FaultPoint& other) const {
   if ((one.job != other.job) != races_jobs_ || is_same_attempt(one, other)) return false;
   if (!races_jobs_ && options_.uses_conflicts)
     return one.queue == other.queue || conflicts_.steps(one.place, other.place) != 0;
-  const std::vector<JobRow>& jobs = simulation_.state().jobs;
+  const auto is_alike = [this](JobId job) { return producer_of(board_, job).content == Content::alike; };
   if (races_jobs_ && !board_.has_tag_keys && !board_.stores_offsets &&
-      !(jobs[index(one.job)].is_alike && jobs[index(other.job)].is_alike) &&
-      !have_same_entity(board_, one.job, other.job))
+      !(is_alike(one.job) && is_alike(other.job)) && !have_same_entity(board_, one.job, other.job))
     return false;
   const std::vector<BoardStep>& own = board_.parts[one.place].steps;
   const std::vector<BoardStep>& others = board_.parts[other.place].steps;

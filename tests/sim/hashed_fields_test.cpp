@@ -1,6 +1,7 @@
 // Changes each field of each row of the state, and expects both hashes to change unless the field is exempt.
 // FIELDS names every field in a structured binding, so a new field does not compile until it is listed here.
 #include <sstream>
+#include <utility>
 
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
@@ -88,12 +89,15 @@ class Sample {
         return (' ' + list + ' ').find(' ' + name + ' ') != std::string::npos;
       };
       const auto before = hashes();
+      const auto outcome = simulation.outcome_hash();
       const auto saved = field;
       change(field);
       const auto after = hashes();
+      const bool has_same_outcome = simulation.outcome_hash() == outcome;
       field = saved;
       INFO(name << " of " << names);
       CHECK((before.first == after.first) == is_in(unhashed));
+      CHECK(has_same_outcome == (is_in(unhashed) || is_in("first wasted_time last_settled")));
       CHECK((before.second == after.second) == (is_in(unhashed) || is_in(exact) || exact == "all"));
     };
     (check_one(fields), ...);
@@ -121,10 +125,18 @@ class Sample {
 // connecting, timers). The comments give the reasons for the other fields that the state hash omits.
 TEST_CASE("each field of the state changes the hashes, unless it is listed as exempt") {
   Sample sample;
-  // `missing` follows from the effects. The others are parameters of the job's users.
-  FIELDS(state.jobs[0], "missing has_confirms is_persistent is_mandatory is_alike", "all", first_published,
-         place, attempts, publishes, stored, missing, has_confirms, is_persistent, is_mandatory, accepted,
-         told_failed, is_alike);
+  // `missing` follows from the effects. A reference cannot bind to a bit-field.
+  auto& [first_published, job_publishes, stored_publishes, missing, accepted, told_failed, job_place,
+         job_attempts] = sample.state.jobs[0];
+  sample.check("missing", "all", "first_published, publishes, stored, missing", first_published,
+               job_publishes, stored_publishes, missing);
+  for (const JobRow& changed :
+       {JobRow{.accepted = true}, JobRow{.told_failed = true}, JobRow{.place = 1}, JobRow{.attempts = 1}}) {
+    const auto before = sample.hashes();
+    const JobRow saved = std::exchange(sample.state.jobs[0], changed);
+    CHECK_FALSE(sample.hashes().first == before.first);
+    sample.state.jobs[0] = saved;
+  }
   // `call` is the latest request of the attempt that publishes it.
   FIELDS(state.submissions[0], "entry call", "job identity amount stored_by lacks_confirm", last_published,
          job, previous, next, entry, state, publishes, identity, amount, stored_by, lacks_confirm, call);
@@ -202,6 +214,15 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
                "now, skipped, known, enqueued, record, load, next_consumer, fault_hits, fingerprint",
                state.now, state.skipped, state.known[0], state.enqueued[0], state.record[0], state.load[0],
                state.next_consumer[0], state.fault_hits[0], state.fingerprint);
+}
+
+TEST_CASE("the outcome hash has the age of a message only until it is settled") {
+  Sample sample;
+  MessageRow& message = sample.state.messages[0];
+  message.state = GENERATE(MessageState::ready, MessageState::dead_lettered, MessageState::settled);
+  const auto before = sample.simulation.outcome_hash();
+  message.since += 1s;
+  CHECK((sample.simulation.outcome_hash() == before) == (message.state == MessageState::settled));
 }
 
 TEST_CASE("the hashes tell two orders of the same buffered deliveries apart") {

@@ -86,7 +86,7 @@ TEST_CASE("the time of a job that arrives after many dropped rows is accounted f
 TEST_CASE("a run of a wide board rejoins after a fault that lasts a minute") {
   const Variant variant = variant_to_search(variants_of(shop_scenario(600, 12)).front(), false);
   const SearchOptions options = options_for(variant, search_options_of(1, {}, {}));
-  const Rejoining rejoining(variant.board, variant.goals, options);
+  Rejoining rejoining(variant.board, variant.goals, options);
   const std::vector<Probe> probes = probes_during(variant.board, options, JobId{0});
   const auto pause = std::find_if(probes.begin(), probes.end(), [](const Probe& each) {
     return each.fault.point.question == Question::pausing;
@@ -94,13 +94,29 @@ TEST_CASE("a run of a wide board rejoins after a fault that lasts a minute") {
   REQUIRE(pause != probes.end());
   REQUIRE(pause->fault.amount > 1min);
   RunJudge judge(variant.board, variant.goals, options);
-  bool has_rejoined = false;
-  const auto rejoins = [&](Simulation& run) {
-    return has_rejoined = rejoining.run(run, later(pause->at, pause->fault.amount));
-  };
-  CHECK(judge.judge({&pause->fault, 1}, {.ends_well = rejoins}) == MissedGoals{0});
-  CHECK(has_rejoined);
+  CHECK(rejoining.judge(judge, *pause) == MissedGoals{0});
+  CHECK(judge.simulation().state().counters.published_jobs < variant.board.jobs);
   CHECK(judge.work() > usual_run_length(variant.board));
+}
+
+TEST_CASE("faults that leave the same message waiting share the wait for its lease") {
+  const Variant variant = variant_to_search(variants_of(shop_scenario(600, 2)).front(), false);
+  const SearchOptions options = options_for(variant, search_options_of(1, {}, {}));
+  Rejoining rejoining(variant.board, variant.goals, options);
+  RunJudge judge(variant.board, variant.goals, options);
+  std::vector<Time> ends;
+  for (const Probe& probe : probes_during(variant.board, options, JobId{0})) {
+    const FaultPoint& point = probe.fault.point;
+    if (point.question != Question::answering || variant.board.parts[point.place].name != "sub0" ||
+        point.step > 2)
+      continue;
+    CHECK(rejoining.judge(judge, probe) == MissedGoals{0});
+    ends.push_back(judge.simulation().now());
+  }
+  REQUIRE(ends.size() == 3);  // an error at `begin`, `record` and `effect`
+  CHECK(ends[0] > kStart + 1min);
+  CHECK(ends[1] < kStart + 20s);
+  CHECK(ends[2] < kStart + 20s);
 }
 
 TEST_CASE("a command confirms the advice for equal failures once", "[slow]") {

@@ -133,7 +133,8 @@ TEST_CASE("racing each meeting of two handlers once hides no violation", "[reduc
   CHECK(saved > 0);
 }
 
-TEST_CASE("a run that has rejoined the run without faults violates no goal", "[reductions][large]") {
+TEST_CASE("a run that ends when it has joined a safe one has the result of the whole run",
+          "[reductions][large]") {
   std::size_t rejoined = 0, violations = 0;
   for (const Variant& variant :
        with_mutants(patched(checkout_with(130), R"({"board": {"shop": {"arrivals": "poisson 1/s"}}})"),
@@ -142,18 +143,14 @@ TEST_CASE("a run that has rejoined the run without faults violates no goal", "[r
     options.event_limit = 50'000;
     RunJudge judge(variant.board, variant.goals, options);
     if (judge.judge({}) != MissedGoals{0}) continue;
-    const Rejoining rejoining(variant.board, variant.goals, options);
+    Rejoining rejoining(variant.board, variant.goals, options);
     for (const Probe& probe : probes_during(variant.board, options, JobId{0})) {
       if (!probe.is_searched) continue;
-      bool has_rejoined = false;
-      const auto only_look = [&](Simulation& run) {
-        has_rejoined = rejoining.run(run, later(probe.at, probe.fault.amount));
-        return false;
-      };
-      const bool violates = judge.judge({&probe.fault, 1}, {.ends_well = only_look}) != MissedGoals{0};
-      CHECK_FALSE((has_rejoined && violates));
-      rejoined += std::size_t{has_rejoined};
-      violations += std::size_t{violates};
+      const std::optional<MissedGoals> whole = judge.judge({&probe.fault, 1}, {.last_hits_at = probe.at});
+      const Time end = judge.simulation().now();
+      CHECK(rejoining.judge(judge, probe) == whole);
+      rejoined += std::size_t{judge.simulation().now() < end};
+      violations += std::size_t{whole != MissedGoals{0}};
     }
   }
   CHECK(rejoined > 100);

@@ -205,8 +205,8 @@ SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, 
   std::vector<std::unique_ptr<RunJudge>> judges(
       std::clamp<std::size_t>(kMostJobsOnAllThreads / board.jobs, 1, options.threads));
   for (auto& judge : judges) judge = std::make_unique<RunJudge>(board, goals, options);
-  const std::optional<Rejoining> rejoining =
-      result.breaks.empty() ? std::optional(Rejoining(board, goals, options)) : std::nullopt;
+  std::optional<Rejoining> rejoining;
+  if (result.breaks.empty()) rejoining.emplace(board, goals, options);
   if (options.stage) options.stage("chosen jobs", jobs.size());
   for (const JobId job : jobs) {
     if (!result.exhausted || (!result.breaks.empty() && !options.needs_every_goal)) break;
@@ -214,13 +214,10 @@ SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, 
     std::vector<std::optional<MissedGoals>> missed(probes.size());
     result.exhausted = for_each_task(judges.size(), probes.size(), [&](std::size_t thread, std::size_t at) {
       const Probe& probe = probes[at];
-      RunJudge::How how{.last_hits_at = probe.at};
-      if (rejoining && rejoining->is_possible())
-        how.ends_well = [&](Simulation& run) {
-          return rejoining->run(run, later(probe.at, probe.fault.amount));
-        };
-      missed[at] = judges[thread]->judge({&probe.fault, 1}, how);
-      return !judges[thread]->ask_to_stop();
+      RunJudge& judge = *judges[thread];
+      missed[at] = rejoining ? rejoining->judge(judge, probe)
+                             : judge.judge({&probe.fault, 1}, {.last_hits_at = probe.at});
+      return !judge.ask_to_stop();
     });
     for (std::size_t at = 0; at < probes.size(); ++at) {
       if (missed[at]) add_judged(result, board, {probes[at].fault}, *missed[at], !probes[at].is_searched);

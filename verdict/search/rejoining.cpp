@@ -8,6 +8,8 @@ namespace ackboard {
 namespace {
 
 constexpr std::uint32_t kFewestJobsBetweenMarks = 32, kMostMarks = 64;
+// Runs that still differ at the second mark after their faults rarely meet later.
+constexpr std::size_t kHashedMarks = 2;
 
 template <class... Values>
 void add_to_digest(std::uint64_t& digest, Values... values) {
@@ -59,6 +61,7 @@ Rejoining::Rejoining(const Board& board, const std::vector<Goal>& goals, const S
   if (!options.reuses_episodes || !are_jobs_separate(board) ||
       !std::all_of(goals.begin(), goals.end(), depends_only_on_outcomes))
     return;
+  if (!reopens_deliveries(board)) hashed_marks_ = kHashedMarks;
   const std::uint32_t stride = std::max(kFewestJobsBetweenMarks, board.jobs / kMostMarks);
   RunJudge judge(board, goals, options);
   Simulation& simulation = judge.simulation();
@@ -74,18 +77,35 @@ Rejoining::Rejoining(const Board& board, const std::vector<Goal>& goals, const S
       std::min(2 * state.counters.events + usual_run_length(board), judge.run_options().event_limit);
 }
 
-bool Rejoining::run(Simulation& simulation, Time calm) const {
+std::optional<MissedGoals> Rejoining::judge(RunJudge& judge, const Probe& probe) {
+  std::vector<Future> futures;
+  RunJudge::How how{.last_hits_at = probe.at};
+  if (!marks_.empty())
+    how.ends_well = [&](Simulation& run) {
+      return ends_well(run, later(probe.at, probe.fault.amount), futures);
+    };
+  const std::optional<MissedGoals> missed = judge.judge({&probe.fault, 1}, how);
+  const std::scoped_lock lock(mutex_);
+  if (missed == MissedGoals{0}) safe_.insert(futures.begin(), futures.end());
+  return missed;
+}
+
+// Runs until the rest is known to be safe, and returns false if it never is. The fault is over at `calm`.
+bool Rejoining::ends_well(Simulation& simulation, Time calm, std::vector<Future>& futures) {
   State& state = simulation.state();
   if (marks_.size() < 2 || marks_[marks_.size() - 2].at <= calm) return false;
   simulation.set_event_limit(most_events_);
-  for (std::size_t at = 1; at < marks_.size(); ++at) {
-    const Time since = marks_[at - 1].at;
+  for (std::size_t at = 0; at < marks_.size(); ++at) {
     simulation.step_until(marks_[at].at);
     simulation.drop_many_requests();  // the next ones then reuse memory that is in the cache
     if (state.queue.has_until(marks_[at].at)) return false;  // the run has reached its limit on events
-    if (since > calm && digest_of_work(state) == marks_[at].work &&
-        digest_of_jobs(state, since) == marks_[at].jobs)
+    if (at > 0 && marks_[at - 1].at > calm && digest_of_work(state) == marks_[at].work &&
+        digest_of_jobs(state, marks_[at - 1].at) == marks_[at].jobs)
       return true;
+    if (marks_[at].at <= calm || futures.size() == hashed_marks_) continue;
+    const Simulation::StateHash hash = simulation.outcome_hash();
+    futures.emplace_back(hash.low, hash.high, simulation.has_long_faults());
+    if (const std::scoped_lock lock(mutex_); safe_.contains(futures.back())) return true;
   }
   return false;
 }
