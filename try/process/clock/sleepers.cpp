@@ -175,12 +175,17 @@ void Sleepers::find_threads() {
 // thread gets that ID before /proc lists it, so a search counts only if no thread ran around it.
 bool Sleepers::look(bool is_thorough) {
   constexpr std::size_t kStateReach = 48;  // the ID, and the name in parentheses
+  // A step of the clock has up to two still looks. A thread that sleeps through two steps will probably go
+  // on.
+  constexpr int kLooksOfIdleThread = 4;
   bool is_still = !threads_.empty();
   busy_ = 0;
   offset_when_still_.reset();
   for (auto& [id, thread] : threads_) {
     // A thread that was woken and has no processor yet shows only in its state.
-    if (!is_thorough && thread.state == 'S' && thread.statistics.read() == thread.last_statistics) continue;
+    if (!is_thorough && thread.state == 'S' &&
+        (thread.still_looks == kLooksOfIdleThread || thread.statistics.read() == thread.last_statistics))
+      continue;
     const std::string status = thread.status.read();
     const std::size_t name_end = status.rfind(')', kStateReach);
     const char state = name_end == status.npos ? 'X' : status.at(name_end + 2);
@@ -194,6 +199,7 @@ bool Sleepers::look(bool is_thorough) {
     if (std::exchange(thread.state, state) == state && statistics == thread.last_statistics) continue;
     thread.last_statistics = std::move(statistics);
     thread.last_call.clear();
+    thread.still_looks = 0;
     if (const auto owner = processes_.find(thread.process); owner != processes_.end())
       owner->second.was_woken = owner->second.was_woken || owner->second.is_bystander;
     if (state != 'T') thread.is_signaled_while_stopped = false;
@@ -207,6 +213,8 @@ bool Sleepers::look(bool is_thorough) {
   if (is_still && is_thorough) {
     offset_when_still_ = skipped_time;
     id_when_still_ = last_id_;
+    for (auto& [id, thread] : threads_)
+      thread.still_looks = std::min(thread.still_looks + 1, kLooksOfIdleThread);
   }
   return is_still;
 }
@@ -361,6 +369,7 @@ bool Sleepers::wake(Side side, Elapsed until) {
     // A frozen process keeps the signal until it continues.
     if (thread.state == 'T' && std::exchange(thread.is_signaled_while_stopped, true)) continue;
     signal_thread(thread.process, id, kClockSignal);
+    thread.still_looks = 0;
     has_late_timer = has_late_timer || thread.state != 'T';
   }
   return has_late_timer;
@@ -373,6 +382,7 @@ bool Sleepers::wake_go() {
     if (!processes_.at(thread.process).is_go || kind_of_wait(thread.last_call) != WaitKind::poll_with_timeout)
       continue;
     signal_thread(thread.process, id, SIGURG);
+    thread.still_looks = 0;
     has_go = true;
   }
   return has_go;

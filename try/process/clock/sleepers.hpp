@@ -22,7 +22,8 @@ class Sleepers {
   // Returns true if no thread has run since the last call. One look alone could miss a thread that wakes
   // another.
   bool are_still() { return look(true); }
-  // A cheaper first look, for the next call of are_still() to compare with. Returns false if a thread runs.
+  // A cheaper first look, for the next call of are_still() to compare with. It covers only the threads that
+  // have run lately, and returns false if one of them runs.
   bool glance() {
     look(false);
     return busy_ == 0;
@@ -72,6 +73,7 @@ class Sleepers {
     char state = 0;
     std::string last_statistics;
     ThreadCall last_call;  // empty if the thread has run since
+    int still_looks = 0;   // the calls of are_still() that have returned true since it ran or was signaled
     bool is_signaled_while_stopped = false;
   };
 

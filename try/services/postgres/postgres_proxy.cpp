@@ -125,6 +125,16 @@ struct PostgresLink : SqlLink {
     bytes.clear();
   }
 
+  // Returns false if the server has hung up.
+  Task<bool> send_passed_requests() {
+    if (passed_requests.empty()) co_return true;
+    const std::string bytes = std::exchange(passed_requests, {});
+    co_return co_await write_bytes(server, bytes);
+  }
+
+  // A query is several messages, and each write wakes the server. They go out before each wait or injection
+  // point.
+  std::string passed_requests;
   std::optional<asio::ssl::stream<tcp::socket&>> tls;  // it ends at the proxy
   int awaited_readiness = 0;                           // the messages ReadyForQuery that the server owes
   bool is_refused = false;                             // the server has sent an error
@@ -199,6 +209,7 @@ class PostgresProxy : public SqlProxy {
            (link->tls && !link->has_ended && !link->is_refused && !link->client->consumer->is_dead));
       if (!is_open || link->client->consumer->is_dead || !link->client->socket.is_open()) co_return;
       is_open = co_await forward_request(link, link->requests.take());
+      if (is_open && !link->requests.has_message()) is_open = co_await link->send_passed_requests();
     }
   }
 
@@ -319,6 +330,7 @@ class PostgresProxy : public SqlProxy {
     const std::string values = message.bytes + (message.type == 'B' ? binary_ids_in(message.bytes) : "");
     link->notifies = !own_channels(sql, message).empty();
     if (is_transcribed(history) || has_inequality(sql)) link->parameters = bound_values(message);
+    if (!sql.empty()) co_await link->send_passed_requests();
     const SqlPassage statement = co_await pass_statement(link, sql, values);
     if (is_transcribed(history)) link->transcript.add_request(message, link->transcribed);
     if (!statement.is_open) co_return false;
@@ -331,12 +343,14 @@ class PostgresProxy : public SqlProxy {
       message = with_shifted_clock(message);
     const bool was_idle = link->session.is_idle();
     if (link->session.asks_for_commit(message.type, message.body())) {
+      co_await link->send_passed_requests();
       const SqlPassage commit = co_await pass_commit(MomentKind::committing, link);
       if (!commit.is_open) co_return false;
       if (commit.fails_at) message.bytes = link->errors.failing_commit(message, was_idle);
     }
     if (message.type == 'Q' || message.type == 'S') ++link->awaited_readiness;
-    co_return co_await write_bytes(link->server, message.bytes);
+    link->passed_requests += message.bytes;
+    co_return true;
   }
 
   [[nodiscard]] std::vector<std::string> own_channels(const std::string& sql,
