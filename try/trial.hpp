@@ -200,8 +200,10 @@ struct StoryLine {
   std::string request{};           // its SQL, Redis command or path, without values
   CodeLocation location{};         // where the consumer sent it
   bool is_read = false;            // the request changes and locks nothing
-  bool has_damage = false;         // a request like this one has an effect that the run got wrong
+  bool has_damage = false;  // a request like this one has an effect that the run got wrong, or leads to that
 };
+// Starts each line of the trace while the first copy of a payment is paused.
+inline constexpr const char* kSecondCopyPrefix = "Second copy: ";
 
 // The trace of a run with the preloads, whose lines have locations.
 struct LocatedRun {
@@ -343,8 +345,8 @@ struct TrialAnswer : Ending {
   bool is_exercise = false;  // its contract and options are the task, so no advice may change them
   std::vector<ObservedEffect> effects;
   std::map<std::string, std::string> wrong_effects;  // of the contract, each with what happened instead
-  std::vector<CodePlace> wrong_effect_places;        // the requests behind them
-  std::string wrong_effect_cause;                    // empty if none is known
+  TrialRow without_fault;          // has the requests behind them, and a story unless only a contract objects
+  std::string wrong_effect_cause;  // empty if none is known
   std::vector<Question> questions;
   bool reruns_at_once = false;  // a scheduled job did not have to wait for its next period
   std::string recovery;         // sentences on how long work took to come back, where time was skipped

@@ -13,6 +13,7 @@
 #include "report/trial/try_table.hpp"
 #include "report/trial/try_time.hpp"
 #include "try/core/guess/told_moment.hpp"
+#include "try/diagnosis/steps.hpp"
 #include "try/problems.hpp"
 
 namespace ackboard {
@@ -67,6 +68,16 @@ std::vector<std::string> further_damage(const trial::Cause& problem) {
   return {"Also damaged: " + listed(problem.unnamed_damage) + "."};
 }
 
+// The damage may lie further down in the file than the request that the fault hit.
+std::string fault_line_beside(const trial::CodeLine& shown, const TrialRow& row) {
+  const auto fault = std::ranges::find(row.places, trial::CodePlace::Role::fault, &trial::CodePlace::role);
+  if (fault == row.places.end() || fault->location.empty()) return "";
+  const trial::CodeLine& line = fault->location.front();
+  return line.file == shown.file && line.line != shown.line
+             ? " (fault at line " + std::to_string(line.line) + ")"
+             : "";
+}
+
 class TrialText {
  public:
   TrialText(const TrialAnswer& answer, const Style& style, TrialDetail detail)
@@ -104,6 +115,13 @@ class TrialText {
 
   [[nodiscard]] std::string list(const std::string& title, const std::vector<std::string>& items) const {
     return items.empty() ? "" : title + ":\n" + paragraphs("  - ", items);
+  }
+
+  [[nodiscard]] std::string numbered(const std::vector<std::string>& steps) const {
+    std::string text;
+    for (std::size_t number = 0; const std::string& step : steps)
+      text += paragraphs("    " + std::to_string(++number) + ". ", {step});
+    return text;
   }
 
   [[nodiscard]] std::string verdict() const {
@@ -159,17 +177,16 @@ class TrialText {
     std::string text = paragraphs("Also: ", {row.found + "."});
     text += paragraphs(indent, further_damage(problem));
     text += indent + "--fault \"" + trial::run_name(answer_, row) + '"' +
-            (line == nullptr ? "" : ", at " + printable(line_text(*line))) + "\n";
+            (line == nullptr ? "" : ", at " + printable(line_text(*line)) + fault_line_beside(*line, row)) +
+            "\n";
     if (!shows_other_causes_ || problem.fixes.empty() || problem.text == problems_.front().text) return text;
     return text + paragraphs(indent, {problem.text}) +
            (is_tight_ ? "" : paragraphs(indent + "Fix: ", problem.fixes));
   }
 
   [[nodiscard]] std::string failure(const trial::Cause& cause, const std::string& label) const {
-    std::string story = paragraphs("  ", further_damage(cause));
-    for (std::size_t number = 0;
-         const std::string& step : answer_.is_one_fault ? std::vector<std::string>() : cause.steps)
-      story += paragraphs("    " + std::to_string(++number) + ". ", {step});
+    const std::string story =
+        paragraphs("  ", further_damage(cause)) + (answer_.is_one_fault ? "" : numbered(cause.steps));
     return run(*cause.runs.front(), label, cause.evidence, story) +
            paragraphs("Cause: ", {cause.text + share_of(cause)}) + paragraphs("Fix: ", cause.fixes);
   }
@@ -256,9 +273,8 @@ class TrialText {
   }
 
   [[nodiscard]] std::string wrong_effects() const {
-    TrialRow row;
-    row.places = answer_.wrong_effect_places;
-    return places(row) +
+    if (answer_.wrong_effects.empty()) return "";
+    return numbered(trial::steps_of_run(answer_.without_fault)) + places(answer_.without_fault) +
            (answer_.wrong_effect_cause.empty() ? "" : paragraphs("Cause: ", {answer_.wrong_effect_cause}));
   }
 

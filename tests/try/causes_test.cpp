@@ -85,6 +85,28 @@ TEST_CASE("the story shows both charges, however many other damaged steps lie ne
   CHECK(steps_of_run(row) == Names{"charge", "orders", "receipts", "kill", "invoices", "charge"});
 }
 
+TEST_CASE("the story of a concurrent duplicate shows what the second copy read") {
+  TrialRow row;
+  row.faults = {{FaultAction::twin, {MomentKind::committing}}};
+  const auto add = [&](const std::string& text, MomentKind kind, bool has_damage = false) {
+    row.story.push_back({.text = text,
+                         .moment = Moment{kind},
+                         .request = text,
+                         .is_read = text.ends_with("read"),
+                         .has_damage = has_damage});
+  };
+  const std::string copy = kSecondCopyPrefix;
+  add("mark", MomentKind::queried);
+  add("commit", MomentKind::committing);
+  row.story.push_back({.text = "pause", .kind = StoryLine::Kind::fault});
+  add(copy + "delivery", MomentKind::delivered);
+  add(copy + "read", MomentKind::queried);
+  add(copy + "stock", MomentKind::queried, true);
+  add(copy + "mail", MomentKind::mailing, true);
+  add("mail", MomentKind::mailing, true);
+  CHECK(steps_of_run(row) == Names{"commit", "pause", copy + "read", copy + "stock", copy + "mail", "mail"});
+}
+
 TEST_CASE("a job that should have followed the commit is the cause, and no relay") {
   History history;
   Job& job = history.runs.emplace_back().jobs.emplace_back();

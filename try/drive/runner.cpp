@@ -49,6 +49,7 @@ class Runner {
     supervisor_.may_have_old_work = known_.may_have_old_work;
     waiter_.skipper.may_have_own_timer = known_.may_have_own_timer;
     waiter_.skipper.own_timer = known_.own_timer;
+    for (const JobId id : known_.earlier_payments) recorder_.close_earlier(id);
     history_.traits.rejects_usual_alone = known_.rejects_usual_alone;
     history_.traits.optional_messages = optional_messages(options);
     history_.has_contract = !options.setting("contract").empty();
@@ -134,6 +135,11 @@ class Runner {
     known.may_have_own_timer = waiter_.skipper.may_have_own_timer;
     known.own_timer = waiter_.skipper.own_timer;
     return known;
+  }
+  void add_payments_to(std::set<JobId>& ids) const {
+    for (const Run& run : history_.runs) {
+      for (const Job& job : run.jobs) ids.insert(job.id);
+    }
   }
   [[nodiscard]] std::string need_for_real_time() const {
     return waiter_.skipper.must_restart() && !judged_ ? waiter_.skipper.obstacle() : "";
@@ -259,7 +265,8 @@ class Runner {
   // The preloads change the consumer's timing, so these runs are never judged.
   Task<> run_for_locations() {
     const std::vector<FaultSchedule> schedules = locator_.schedules(judged_ ? *judged_ : history_);
-    if (schedules.empty() || history_.runs.back().end == RunEnd::locked_out) co_return;
+    // What stops a timer is often in its memory, and a new process then works again.
+    if (schedules.empty() || (history_.runs.back().end == RunEnd::locked_out && !known_.own_timer)) co_return;
     if (!judged_) judged_ = history_;
     if (waiter_.is_over_budget())
       judged_->traits.notes.emplace("--budget ended before the search for the lines of code.");
@@ -568,6 +575,8 @@ Attempt run_attempt(const TrialOptions& options, const Foreknowledge& known, His
   const Foreknowledge before = runner->knowledge();
   Attempt attempt{runner->execute(record), runner->knowledge()};
   attempt.has_learned = attempt.known != before;
+  if (source_has(options, SourceProperty::finds_due_work))
+    runner->add_payments_to(attempt.known.earlier_payments);
   attempt.need_for_real_time = runner->need_for_real_time();
   if (!options.protection->denial().error.empty()) attempt.last_run = runner->options_for_last_run();
   return attempt;

@@ -54,7 +54,7 @@ void Injector::trace(Run& run, const Moment& moment, const Connection& connectio
   const ToldMoment told = told_moment(run.story);
   SourceKind words = kind_;
   words.calls_api = words.calls_api || !told.other_operation.empty();
-  line.text = (run.is_duplicating ? "Second copy: " : "") + moment_sentence(told.moment, words);
+  line.text = (run.is_duplicating ? kSecondCopyPrefix : "") + moment_sentence(told.moment, words);
   line.text.insert(line.text.size() - 1, shown);
   line.crossing = crossing_of(moment, words);
   line.crossing.what += shown;

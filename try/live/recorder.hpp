@@ -39,6 +39,11 @@ class Recorder {
 
   // Whatever the consumer does for this job from now on is recorded in a copy, and never judged.
   void close(const Job& job) { jobs_[job.id] = &closed_.try_emplace(job.id, job).first->second; }
+  // Like close(), for a payment from before the trial began again.
+  void close_earlier(JobId id) {
+    closed_[id].id = id;
+    earlier_[id] = &closed_[id];
+  }
   [[nodiscard]] bool is_closed(JobId id) const { return closed_.contains(id); }
 
   // A text that names only a shared account belongs to the job in progress.
@@ -53,8 +58,10 @@ class Recorder {
     return job_named_in(text) != nullptr || (follows_row_numbers && row_numbers.payment_in(text).has_value());
   }
   Job* job_or_account_in(std::string_view text) {
-    Job* const job = named_in(text, jobs_);
-    return job != nullptr ? job : named_in(text, accounts_);
+    for (const auto* const all : {&jobs_, &accounts_, &earlier_}) {
+      if (Job* const job = all->empty() ? nullptr : named_in(text, *all)) return job;
+    }
+    return nullptr;
   }
 
   // Grows with each request or response that names a payment of the latest run.
@@ -82,7 +89,7 @@ class Recorder {
   const Loop& loop_;
   JobIds ids_;
   std::size_t mentions_ = 0;
-  std::map<JobId, Job*> jobs_, accounts_;
+  std::map<JobId, Job*> jobs_, accounts_, earlier_;
   std::map<JobId, Job> closed_;
 };
 

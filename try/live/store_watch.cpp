@@ -29,6 +29,15 @@ bool is_from_earlier_trial(const RowChange& change) {
          std::ranges::any_of(change.after.empty() ? change.before : change.after, names_payment);
 }
 
+// A payment of an earlier attempt owns no row, because a shared one may name it too. A key is certain.
+bool has_key_of_closed(const RowChange& change, const Snapshot& snapshot, const Recorder& recorder) {
+  const auto table = snapshot.tables.find(change.place);
+  return table != snapshot.tables.end() && std::ranges::any_of(change.after, [&](const auto& column) {
+           return std::ranges::count(table->second->info.key, column.first) > 0 &&
+                  find_id(column.second, [&](JobId id) { return recorder.is_closed(id); });
+         });
+}
+
 // A shared balance can name the payment that created its row.
 // Any number that goes on counting is a balance.
 bool changes_amount(const RowChange& change) {
@@ -103,7 +112,9 @@ Task<> StoreWatch::begin(Run& run) {
 
 std::vector<RowChange> StoreWatch::changes_of_run() {
   std::vector<RowChange> fresh = changes_between(start_, last_, known_, &skipped_), all = kept_;
-  std::erase_if(fresh, [this](const RowChange& each) { return recorder.is_closed(each.owner); });
+  std::erase_if(fresh, [this](const RowChange& each) {
+    return recorder.is_closed(each.owner) || (each.owner == 0 && has_key_of_closed(each, last_, recorder));
+  });
   if (all.empty()) return fresh;
   for (const RowChange& change : fresh) append_change(all, change);
   std::erase_if(all, [](const RowChange& each) { return each.before == each.after; });

@@ -104,7 +104,8 @@ std::vector<FaultSchedule> Locator::schedules(const History& judged) {
   }
   if (needed_reference != nullptr) schedules.push_back(static_cast<const FaultSchedule&>(*needed_reference));
   if (needs_plain_run || (schedules.empty() && !answer.wrong_effects.empty() && !options.reviews))
-    schedules.push_back({workload_of(WorkloadKind::plain, 1)});
+    schedules.push_back(
+        {workload_of(WorkloadKind::plain, answer.without_fault.outcome == Outcome::twice ? 2 : 1)});
   return schedules;
 }
 

@@ -60,10 +60,13 @@ class PlaceFinder {
     }
   }
 
-  // The requests for the effects of a contract that are wrong without a fault.
-  [[nodiscard]] std::vector<CodePlace> places_of(const std::map<std::string, std::string>& effects) const {
-    TrialRow row;
+  // Adds the requests for the effects that are wrong without a fault.
+  void add_wrong_effects(TrialRow& row, const std::map<std::string, std::string>& effects) const {
+    locate_story(row);
     for (const auto& effect : effects) {
+      if (effect.first == "mail" && row.outcome == Outcome::twice)
+        add_effect(row, CodePlace::Role::repeated,
+                   [](const StoryLine& line) { return is_of_kind(line, MomentKind::mailing); });
       const std::vector<StorePlace> tables = tables_behind(effect.first.substr(0, effect.first.find('[')));
       add_effect(row, CodePlace::Role::wrong, [&](const StoryLine& line) {
         return std::ranges::any_of(tables, [&](const StorePlace& each) {
@@ -72,7 +75,6 @@ class PlaceFinder {
         });
       });
     }
-    return row.places;
   }
 
  private:
@@ -274,7 +276,7 @@ void add_places(TrialAnswer& answer, std::vector<LocatedRun> runs) {
   }
   answer.located_runs = runs;
   const PlaceFinder finder(std::move(runs));
-  answer.wrong_effect_places = finder.places_of(answer.wrong_effects);
+  finder.add_wrong_effects(answer.without_fault, answer.wrong_effects);
   for (TrialRow& row : answer.rows) finder.add_to(row);
   for (TrialRow& row : answer.pairs) finder.add_to(row);
   if (answer.crowd) finder.add_to(*answer.crowd);

@@ -61,7 +61,7 @@ void hide_older_texts(const OlderTexts& texts, TrialAnswer& answer) {
   static_assert(member_count<TrialAnswer>() == 61, "if the new member has text, add it to the list below");
   if (texts.is_empty()) return;
   AnswerMasker(texts).hide_all(static_cast<Ending&>(answer), answer.effects, answer.wrong_effects,
-                               answer.wrong_effect_places, answer.wrong_effect_cause, answer.questions,
+                               answer.without_fault, answer.wrong_effect_cause, answer.questions,
                                answer.recovery, answer.rows, answer.pairs, answer.crowd, answer.notes,
                                answer.not_tested, answer.standing_limits, answer.compared, answer.ignored,
                                answer.sights, answer.summary, answer.comparison, answer.accepted_losses,

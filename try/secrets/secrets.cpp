@@ -363,7 +363,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   for (auto* const phrases : {&answer.notes, &answer.compared, &answer.ignored})
     std::ranges::for_each(*phrases, hide_evidence);
   for (auto& wrong : answer.wrong_effects) hide_evidence(wrong.second);
-  for (CodePlace& place : answer.wrong_effect_places) hide_evidence(place.request);
+  hide_in(answer.without_fault);
   const ValueFilter filter(options);
   for (ObservedEffect& effect : answer.effects) {
     hide_evidence(effect.text);

@@ -20,6 +20,11 @@ def withdrawal(*options):
 
 PLAIN_HOOK = ("--webhook", "/", "--payload", '{"id": "{id}"}')
 
+
+def mailing_hook(handler):
+    return temporary("two_bugs.sql", *PLAIN_HOOK, "--smtp", "--", "python3", "two_bugs.py", handler)
+
+
 CASES = {
     "whole_row": Case(("--jobs", "1", "--webhook", "/", "--payload", '{"id": "{id}", "stage": "settled"}',
                        "--older", '{"id": "{id}", "stage": "pending"}',
@@ -29,12 +34,21 @@ CASES = {
     "two_grants": Case(temporary("two_bugs.sql", "--webhook", "/", "--payload", '{"id": "{id}"}',
                                  "--", "python3", "two_bugs.py", "two_grants"), FAIL,
                        says=(r"Worst of \d problems: [^.]*\. Result: "
-                             r"payment 1 never written to credits\[kind=exports\]",),
+                             r"payment 1 never written to credits\[kind=exports\]",
+                             r"credits\[kind=exports\]: new rows: 0 instead of 1"),
                        fails_fast=False),
     "job_before_commit": Case(temporary("two_bugs.sql", "--webhook", "/", "--payload", '{"id": "{id}"}', "--smtp",
                                         "--proxy", "redis=temporary", "--worker", "python3 two_bugs.py worker",
                                         "--", "python3", "two_bugs.py", "early_job"), FAIL,
-                              says=("even without a fault, the job for payment 1 ran before its transaction",)),
+                              says=("even without a fault, the job for payment 1 ran before its transaction",
+                                    r"LPUSH.*two_bugs.py:\d+.*select \? from subscriptions.*database commits")),
+    "thread_before_commit": Case(mailing_hook("early_thread"), FAIL,
+                                 says=("even without a fault, another connection read subscriptions before",
+                                       r"insert into subscriptions.*select \? from subscriptions.*database commits")),
+    "never_mails": Case(mailing_hook("never_mails"), ("error",), says=("sent no mail to Ackboard's mail server",)),
+    "mails_everyone": Case(mailing_hook("mails_everyone"), FAIL,
+                           says=("even without a fault, your consumer sent the same mail more than once",
+                                 r"delivers payment 2.*mail for payment 1 \(the 2nd mail\)\. \[two_bugs.py:\d+\]")),
     "update_before_commit": Case(temporary("two_bugs.sql", *PLAIN_HOOK, "--proxy", "redis=temporary",
                                            "--worker", "python3 two_bugs.py worker updates",
                                            "--", "python3", "two_bugs.py", "early_job"), FAIL,

@@ -8,6 +8,7 @@ import smtplib
 import sqlite3
 import sys
 import time
+import urllib.request
 from datetime import date
 
 BUG = bool(os.environ.get("BUG"))
@@ -15,7 +16,8 @@ BUG = bool(os.environ.get("BUG"))
 
 def connect():
     database = sqlite3.connect("shop.db", timeout=20, isolation_level=None)
-    database.executescript("create table if not exists invoices (id text primary key, due text, is_done int);"
+    database.executescript("create table if not exists invoices (id text primary key, due text, is_done int,"
+                           "  balance int default 0);"
                            "create table if not exists fees (invoice text, cents int)")
     return database
 
@@ -52,14 +54,18 @@ def catch_up(database):
         book(database, invoice)
 
 
+def mail(invoice):
+    with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"])) as smtp:
+        smtp.sendmail("shop@example.com", invoice + "@example.com", "Subject: Please pay\r\n\r\nThank you")
+
+
 def remind(database):
     """Relies on its lock alone, and selects the invoices of today whether or not they are done."""
     with open(__file__) as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         of_today = [row[0] for row in database.execute("select id from invoices where due = ?", [str(date.today())])]
         for invoice in of_today if BUG else select(database):
-            with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"])) as smtp:
-                smtp.sendmail("shop@example.com", invoice + "@example.com", "Subject: Please pay\r\n\r\nThank you")
+            mail(invoice)
             database.execute("update invoices set is_done = 1 where id = ?", [invoice])
 
 
@@ -74,12 +80,34 @@ def interest(database):
                 database.execute("insert into fees values (?, 250)", [invoice])
 
 
+def forget_charge(database):
+    """Always has its mistake: it never marks an invoice as done."""
+    for invoice in select(database):
+        body = f"amount=250&description={invoice}".encode()
+        urllib.request.urlopen(os.environ["PAYMENTS_URL"] + "/v1/charges", body).close()
+
+
+def forget_credit(database):
+    """Like forget_charge, but adds to a balance in the invoice's own row."""
+    for invoice in select(database):
+        database.execute("update invoices set balance = balance + 500 where id = ?", [invoice])
+
+
+def remind_twice(database):
+    """Always has its mistake: the reminder goes out again a day after the first."""
+    query = "select id from invoices where not is_done or due = date(?, '-1 day')"
+    for invoice, in database.execute(query, [str(date.today())]).fetchall():
+        mail(invoice)
+        database.execute("update invoices set due = iif(is_done, '', ?), is_done = 1 where id = ?",
+                         [str(date.today()), invoice])
+
+
 def tick():
     globals()[sys.argv[2]](connect())
 
 
 if len(sys.argv) == 2:
-    connect().execute("insert into invoices values (?, ?, 0)", [sys.argv[1], str(date.today())])
+    connect().execute("insert into invoices (id, due, is_done) values (?, ?, 0)", [sys.argv[1], str(date.today())])
 elif sys.argv[1] == "apscheduler":
     from apscheduler.schedulers.blocking import BlockingScheduler
     scheduler = BlockingScheduler()

@@ -4,6 +4,7 @@ import os
 import smtplib
 import sqlite3
 import sys
+import threading
 import time
 from contextlib import closing, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -61,6 +62,47 @@ def early_job(message):
         db.commit()
 
 
+def welcome(subscription):
+    with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"])) as smtp:
+        smtp.sendmail("shop@example.com", subscription + "@example.com", "Subject: Welcome\r\n\r\nHello")
+
+
+def welcome_if_subscribed(subscription):
+    with postgres() as db:
+        sql = db.cursor()
+        sql.execute("select 1 from subscriptions where id = %s", [subscription])
+        if sql.rowcount:
+            welcome(subscription)
+
+
+def early_thread(message):
+    """A thread looks for the row while the transaction that creates it is open."""
+    with postgres(autocommit=False) as db:
+        db.cursor().execute("insert into subscriptions values (%s, 'active') on conflict do nothing", [message["id"]])
+        thread = threading.Thread(target=welcome_if_subscribed, args=[message["id"]])
+        thread.start()
+        thread.join()
+        db.commit()
+
+
+def never_mails(message):
+    """Reads its row on the same connection, and is not set up to send mail."""
+    with postgres(autocommit=False) as db:
+        db.cursor().execute("insert into subscriptions values (%s, 'active') on conflict do nothing", [message["id"]])
+        db.cursor().execute("select 1 from subscriptions where id = %s", [message["id"]])
+        db.commit()
+
+
+def mails_everyone(message):
+    """Never records a mail, so each payment welcomes all earlier subscribers again."""
+    with postgres() as db:
+        sql = db.cursor()
+        sql.execute("insert into subscriptions values (%s, 'new') on conflict do nothing", [message["id"]])
+        sql.execute("select id from subscriptions where status = 'new'")
+        for subscription, in sql.fetchall():
+            welcome(subscription)
+
+
 def remembers_mail(message):
     """With $BUG, only the process remembers that the mail was sent."""
     with postgres(autocommit=False) as db:
@@ -68,8 +110,7 @@ def remembers_mail(message):
         sql.execute("select pg_advisory_xact_lock(hashtext(%s))", [message["id"]])
         sql.execute("select 1 from subscriptions where id = %s", [message["id"]])
         if not (message["id"] in mailed if os.environ.get("BUG") else sql.rowcount):
-            with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"])) as smtp:
-                smtp.sendmail("shop@example.com", message["id"] + "@example.com", "Subject: Welcome\r\n\r\nHello")
+            welcome(message["id"])
             mailed.add(message["id"])
         sql.execute("insert into subscriptions values (%s, 'active') on conflict do nothing", [message["id"]])
         db.commit()
@@ -78,15 +119,11 @@ def remembers_mail(message):
 def worker():
     while True:
         subscription = queue().brpop("jobs")[1].decode()
-        with postgres() as db:
-            sql = db.cursor()
-            if sys.argv[2:] == ["updates"]:
-                sql.execute("update subscriptions set status = 'billed' where id = %s", [subscription])
-                continue
-            sql.execute("select 1 from subscriptions where id = %s", [subscription])
-            if sql.rowcount:
-                with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"])) as smtp:
-                    smtp.sendmail("shop@example.com", subscription + "@example.com", "Subject: Welcome\r\n\r\nHello")
+        if sys.argv[2:] == ["updates"]:
+            with postgres() as db:
+                db.cursor().execute("update subscriptions set status = 'billed' where id = %s", [subscription])
+        else:
+            welcome_if_subscribed(subscription)
 
 
 class Webhook(BaseHTTPRequestHandler):

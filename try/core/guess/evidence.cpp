@@ -61,6 +61,7 @@ class EvidenceFinder {
         !differences.empty() && !info_at(history_, differences.front().place).is_key_value &&
         count_of(usual, MomentKind::queried) <= history_.fault_free().jobs.back().requests.size())
       row_.clues[Clue::one_commit];
+    if (history_.traits.has_recurring_work) row_.clues[Clue::recurring_work];
     inspect_errors();
     inspect_ending();
     if (has_other_message(differences)) row_.clues[Clue::other_message];
@@ -331,8 +332,10 @@ class EvidenceFinder {
     const bool is_delayed =
         run_.is_serial() && !run_.needs_restart() && !run_.makes(Move::fail) && !run_.makes(Move::cut);
     if (is_delayed && kind_of(run_.faults.back().action).has_moves() && !options_.setting("worker").empty() &&
-        adds_job_before_commit(history_.baseline.sights))
+        adds_job_before_commit(history_.baseline.sights)) {
       row_.clues[Clue::early_job];
+      mark_early_work(run_, job_, row_.story);
+    }
   }
 
   // Under a contract, a row that only records the decline is a difference too.

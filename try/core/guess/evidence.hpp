@@ -70,6 +70,7 @@ enum class Clue : std::uint8_t {
   effect_of_refused,     // what that payment has left: "charged", or "written to ledger"
   redelivered,           // the damaged payment came again, also if the fault hit another one
   may_refuse,            // --may-refuse is set
+  recurring_work,        // without any fault, later runs repeat the work of a finished payment
 };
 
 // Whether the run failed only because --enqueue added a payment twice. A charge without a key repeats after a

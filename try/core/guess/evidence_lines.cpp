@@ -131,7 +131,9 @@ void EvidenceLines::show_columns(const Difference& first, const Differences& all
     if (columns.size() > kMostColumnsShown) {
       others.push_back(each.column);
     } else {
-      show(each.name() + (each.values.starts_with("by ") ? " changed " : ": ") + shortened(each.values, 160));
+      const bool has_kind = each.column.empty() && each.selector.contains('=');
+      show(each.name() + (has_kind ? "[" + shortened(each.selector, 80) + "]" : "") +
+           (each.values.starts_with("by ") ? " changed " : ": ") + shortened(each.values, 160));
     }
   }
   if (!others.empty()) show("Also different: " + shortened(listed(others), 400));

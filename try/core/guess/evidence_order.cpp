@@ -4,6 +4,8 @@
 #include <boost/algorithm/string.hpp>
 #include <span>
 
+#include "try/core/compare/runs.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -16,6 +18,12 @@ bool is_own_commit(const Sight& sight) {
 bool is_write_of(const Sight& sight, const StorePlace& place) {
   return sight.durability != Durability::read && !boost::istarts_with(sight.operation, "select") &&
          writes_to({Request::Kind::write, sight.operation}, place);
+}
+
+// An unknown library adds its job to a list, a sorted set or a stream, perhaps in a script.
+bool may_add_job(const Sight& sight) {
+  return std::ranges::any_of(std::array{"PUSH ", "ZADD ", "XADD ", "EVAL"},
+                             [&](const char* each) { return boost::icontains(sight.operation, each); });
 }
 
 SightPointer first_write_of(const std::vector<Sight>& sights, const StorePlace& place) {
@@ -155,11 +163,7 @@ bool adds_job_before_commit(const std::vector<Sight>& sights) {
     if (is_own_commit(sight)) is_open = false;
     is_open = is_open || (sight.kind == MomentKind::queried && !sight.queue.is_of_library &&
                           sight.durability != Durability::read);
-    // An unknown library adds its job to a list, a sorted set or a stream, perhaps in a script.
-    const bool is_push =
-        named_form_of(sight.kind) == MomentKind::called &&
-        std::ranges::any_of(std::array{"PUSH ", "ZADD ", "XADD ", "EVAL"},
-                            [&](const char* each) { return boost::icontains(sight.operation, each); });
+    const bool is_push = named_form_of(sight.kind) == MomentKind::called && may_add_job(sight);
     const bool is_stored =
         sight.queue.stores_job && (sight.kind == MomentKind::called || sight.kind == MomentKind::committed);
     has_added = has_added || (is_open && (is_push || is_stored));
@@ -215,6 +219,40 @@ std::string table_of_missed_write(const History& history, const Job& job) {
     if (!info.is_key_value && writes(false) && writes(true)) return place.name;
   }
   return "";
+}
+
+// A statement that begins a transaction while another one is open comes over another connection.
+std::string table_read_before_commit(const History& history, const Job& job) {
+  const std::vector<Sight>& sights = job.sights;
+  for (const auto& [place, info] : history.stores.places) {
+    const auto write = first_write_of(sights, place);
+    const auto commit = std::ranges::find(write, sights.end(), MomentKind::committing, &Sight::kind);
+    const auto reads_it = [&, &name = place.name](const Sight& each) {
+      return each.durability == Durability::read && !each.continues_transaction &&
+             std::ranges::count(each.unlocked_reads, boost::to_lower_copy(name)) > 0;
+    };
+    if (commit != sights.end() && std::any_of(write, commit, reads_it)) return place.name;
+  }
+  return "";
+}
+
+void mark_early_work(const Run& run, const Job& job, std::vector<StoryLine>& story) {
+  bool has_written = false, has_added = false, has_queried = false;
+  for (StoryLine& line : story) {
+    if (!line.moment || line.moment->job != job.number) continue;
+    const Sight& sight = sight_at(run, *line.moment);
+    const bool is_query = named_form_of(sight.kind) == MomentKind::queried && !sight.queue.is_of_library;
+    const bool adds =
+        !sight.is_of_worker && (sight.queue.adds_job || sight.queue.stores_job || may_add_job(sight));
+    // Only a run without faults records where a transaction begins.
+    const bool starts_work = is_query && has_written && !sight.continues_transaction &&
+                             (run.faults.empty() || boost::istarts_with(sight.operation, "select"));
+    const bool commits = has_written && is_own_commit(sight) && !sight.is_of_worker;
+    line.has_damage = commits || (adds && has_written && !std::exchange(has_added, true)) ||
+                      (starts_work && !std::exchange(has_queried, true)) ||
+                      (is_query && sight.durability != Durability::read && !std::exchange(has_written, true));
+    if (commits) return;
+  }
 }
 
 // Beside a queue library, the work that follows a delivery is that of its worker, unless something polls.

@@ -7,6 +7,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/standard.hpp"
+#include "try/core/guess/evidence_order.hpp"
 #include "try/core/guess/first_effects.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/judge/checker.hpp"
@@ -163,6 +164,29 @@ std::map<std::string, std::string> damage_without_fault(const History& history) 
               " is lost: your consumer published it in an AMQP transaction that it never committed");
   }
   return damage;
+}
+
+TrialRow story_without_fault(const History& history) {
+  TrialRow row;
+  if (damage_without_fault(history).empty()) return row;
+  const Run& run = history.fault_free();
+  const auto sends_of = [](const Job& job) {
+    std::size_t sends = job.mails;
+    for (const auto& each : job.charges) sends += each.second.size();
+    return sends;
+  };
+  const auto is_early = [&](const Job& job) {
+    return drops_job_before_commit(job) ||
+           (history.traits.certain_losses.contains("mail") && job.mails == 0 &&
+            !table_read_before_commit(history, job).empty());
+  };
+  const auto early = std::ranges::find_if(run.jobs, is_early);
+  const Job& job = early != run.jobs.end() ? *early : *std::ranges::max_element(run.jobs, {}, sends_of);
+  row.outcome = early != run.jobs.end() ? Outcome::lost : Outcome::twice;
+  row.broken_jobs = {job.number};
+  row.story = run.story;
+  if (early != run.jobs.end()) mark_early_work(run, job, row.story);
+  return row;
 }
 
 std::string baseline_error(const History& history) {

@@ -258,6 +258,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   answer.is_exercise = !options.setting("exercise").empty();
   answer.wrong_effects = wrong_effects(history);
   answer.wrong_effect_cause = answer.wrong_effects.empty() ? "" : cause_of_wrong_effects(history);
+  answer.without_fault = story_without_fault(history);
   if (history.baseline.standard) answer.effects = observed_effects(history);
   if (!history.is_counted) return answer;
   QuestionedRuns questioned{unconfirmed_runs(options, history, answer), {}};

@@ -100,6 +100,8 @@ std::string damage_text(const Damage& damage) {
 
 // Writes "payments 1 and 3 charged twice, payment 2 never counted", and the same as data. Money comes first.
 RunFinding finding_of(Damages damages, bool is_serial) {
+  std::ranges::stable_partition(
+      damages, [](const Damage& each) { return each.is_in_store && !each.sentence.empty(); });
   std::ranges::stable_partition(damages, [](const Damage& each) {
     return each.harm == Harm::duplicate_charge || each.harm == Harm::missing_charge ||
            each.harm == Harm::wrong_charge || each.harm == Harm::reversed_charge;

@@ -5,10 +5,14 @@
 
 namespace ackboard::trial {
 
-// The lines of a story that show a scheduler inside the consumer, and a tick of its second instance.
+// The lines of a story that show a scheduler inside the consumer, a tick of its second instance, and a missed
+// one.
 inline constexpr const char *kOwnTimerLine =
                                 "Your consumer keeps running, and its own timer starts each run.",
-                            *kSecondInstanceLine = "A second instance of your consumer has the same timer.";
+                            *kSecondInstanceLine = "A second instance of your consumer has the same timer.",
+                            *kMissedTickLine = "Ackboard stops your consumer, so that it misses one tick.";
+// Ends the request of a SQLite commit that counts for the due payment, but has changed only other ones.
+inline constexpr const char* kOfEarlierPayment = ", in the rows of an earlier payment";
 
 // Whether the first payment becomes due in a period in which the job does not run.
 inline bool misses_a_run(const Run& run) { return run.starts_with(FaultAction::missed_run); }

@@ -6,6 +6,7 @@
 #include <boost/algorithm/string/erase.hpp>
 #include <sstream>
 
+#include "try/core/guess/evidence_order.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
 #include "try/core/judge/scheduled_work.hpp"
@@ -139,6 +140,7 @@ class MailSink : public Service, private ServiceContext {
       return each.place.text() == "mail" && each.number == 0.0;
     };
     if (hint_.empty() && std::ranges::any_of(contract.effects, expects_none)) return "";
+    if (hint_.empty() && record_early_read()) return "";
     return "your consumer sent no mail to Ackboard's mail server." +
            (hint_.empty() ? " Make it read SMTP_HOST and SMTP_PORT, give its port with --listen smtp=PORT, "
                             "or remove --smtp. If this message rightly causes no mail, add \"mail\": 0 to "
@@ -147,6 +149,16 @@ class MailSink : public Service, private ServiceContext {
   }
 
  private:
+  // A thread that starts inside the transaction finds no row to send its mail for.
+  [[nodiscard]] bool record_early_read() const {
+    const Job& job = history.fault_free().jobs.front();
+    const std::string table = table_read_before_commit(history, job);
+    if (!table.empty())
+      traits.certain_losses["mail"] = "another connection read " + table + " before the write for " +
+                                      job.name() + " was committed, and no mail followed";
+    return !table.empty();
+  }
+
   // Mails that name no payment can be equal for all payments, and can be counted for the wrong one.
   void record_copies(const Contract& contract) const {
     const auto is_mail = [](const ContractEffect& each) { return each.place.text() == "mail"; };
@@ -155,7 +167,7 @@ class MailSink : public Service, private ServiceContext {
     const bool is_even =
         std::ranges::all_of(jobs, [&](const Job& job) { return job.mails == jobs.front().mails; });
     for (const auto& [content, copies] : first_mails_) {
-      if (copies.count > (is_even ? copies.jobs.size() : jobs.size()))
+      if (copies.count > (is_even || copies.are_named ? copies.jobs.size() : jobs.size()))
         traits.certain_losses["mail"] = "your consumer sent the same mail more than once for one payment (" +
                                         copies.fields +
                                         "; if that is right, list \"mail\" in the effects of your contract)";
@@ -244,6 +256,7 @@ class MailSink : public Service, private ServiceContext {
         Copies& copies = first_mails_[std::hash<std::string>()(mail_content(mail))];
         ++copies.count;
         copies.jobs.insert(job->id);
+        copies.are_named = with_ids_named(mail, job->id) != mail;
         copies.fields = terms_text(job->accepted_mails.back().fields);
       }
       transcribe(*this, {"mail", terms_text(job->accepted_mails.back().fields), "accepted",
@@ -258,6 +271,7 @@ class MailSink : public Service, private ServiceContext {
     std::size_t count = 0;
     std::set<JobId> jobs;
     std::string fields;
+    bool are_named = false;  // they name their payment
   };
   std::map<std::size_t, Copies> first_mails_;  // of the first run, by the hash of their content
   std::string hint_, certificate_ = folder + "/localhost.pem";

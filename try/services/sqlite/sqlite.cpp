@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "try/core/judge/scheduled_work.hpp"
 #include "try/live/service.hpp"
 #include "try/live/transcript.hpp"
 #include "try/process/system_calls.hpp"
@@ -67,17 +68,33 @@ bool has_log_index(const SystemCall& call) {
 
 constexpr const char* kNoChange = "no change";
 
+// Whether the row names a payment, and none that is due in the present run of a scheduled job.
+bool is_of_earlier_payment(const RowChange& row, Recorder& recorder) {
+  bool names_one = false;
+  for (const auto& cell : row.after.empty() ? row.before : row.after) {
+    const Job* const job = recorder.job_or_account_in(cell.second);
+    if (job != nullptr && job->is_out && !recorder.is_closed(job->id)) return false;
+    names_one = names_one || job != nullptr;
+  }
+  return names_one;
+}
+
 // "insert into ledger, update orders". The text is empty if the file could not be read.
-std::string commit_text(const Snapshot& before, const Snapshot& after) {
+std::string commit_text(const Snapshot& before, const Snapshot& after, const TrialContext& context) {
   std::set<StorePlace> skipped;
   std::set<std::string> writes;
-  for (const RowChange& row : changes_between(before, after, {}, &skipped))
+  const std::vector<RowChange> rows = changes_between(before, after, {}, &skipped);
+  for (const RowChange& row : rows)
     writes.insert((row.before.empty()  ? "insert into "
                    : row.after.empty() ? "delete from "
                                        : "update ") +
                   row.place.name);
   if (!before.unread.empty() || !after.unread.empty() || !skipped.empty()) return "";
-  return writes.empty() ? kNoChange : boost::join(writes, ", ");
+  if (rows.empty()) return kNoChange;
+  const auto is_earlier = [&](const RowChange& row) { return is_of_earlier_payment(row, context.recorder); };
+  const bool is_other_work =
+      source_has(context.options, SourceProperty::finds_due_work) && std::ranges::all_of(rows, is_earlier);
+  return boost::join(writes, ", ") + (is_other_work ? kOfEarlierPayment : "");
 }
 
 struct SqliteWrite {
@@ -194,7 +211,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     if (const auto before = last_commits_.extract(path);
         before && before.mapped().first == run.index && describes_commits(path, run)) {
       last_commits_[path] = {run.index, reader_.contents_of(path)};
-      change = commit_text(before.mapped().second, last_commits_[path].second);
+      change = commit_text(before.mapped().second, last_commits_[path].second, *this);
     }
     transcribe(*this, {"SQLite", "commit", change, change == kNoChange ? Mark::empty : Mark::found,
                        options.setting("exercise").empty()
@@ -206,8 +223,10 @@ class SqliteWatcher : public Service, private ServiceContext {
   void record_file(const std::string& locked, const Run& run) {
     std::string path = database_path(locked);
     reader_.add_file(path);
+    // The --setup of a scheduled job writes between the commits of one run.
     if (describes_commits(path, run) &&
-        (!last_commits_.contains(path) || last_commits_[path].first != run.index))
+        (!last_commits_.contains(path) || last_commits_[path].first != run.index ||
+         source_has(options, SourceProperty::finds_due_work)))
       last_commits_[path] = {run.index, reader_.contents_of(path)};
     traits.gaps.emplace("errors of SQLite at a read, at a commit or after the acknowledgment");
     traits.sqlite_files.insert(std::move(path));

@@ -176,7 +176,7 @@ Task<> TimerExecutor::delay_next(Run& /*run*/, Millis time) {
 
 // The restart comes just in time for the tick of the next period.
 Task<> TimerExecutor::miss_period(Run& run) {
-  recorder.trace(run, "Ackboard stops your consumer, so that it misses one tick.");
+  recorder.trace(run, kMissedTickLine);
   supervisor.kill(*process_);
   co_await waiter.retire_all();
   const Elapsed tick = end_ + lead_ + period_;
