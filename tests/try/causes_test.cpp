@@ -32,12 +32,14 @@ void check_cause(const TestDatabase& postgres, const Case& each) {
   CHECK(text.find(each.never_says) == text.npos);
 }
 
-Cause cause_of_lost_job(const std::string& library, const std::vector<Clue>& clues) {
+Cause cause_of_lost_job(const std::string& library, const std::vector<Clue>& clues,
+                        TrialFault fault = {FaultAction::kill, {MomentKind::committed}}) {
   TrialAnswer answer;
   answer.source = &Enqueue::kKind;
   answer.queue_library = library;
   TrialRow row;
-  row.faults = {{FaultAction::kill, {MomentKind::committed}}};
+  row.faults = {fault};
+  if (fault.moment.kind == MomentKind::called) row.request = "BRPOP jobs 1";
   row.outcome = Outcome::lost;
   row.harms = {Harm::missing_effect};
   row.was_redelivered = true;
@@ -85,6 +87,16 @@ TEST_CASE("the story shows both charges, however many other damaged steps lie ne
   CHECK(steps_of_run(row) == Names{"charge", "orders", "receipts", "kill", "invoices", "charge"});
 }
 
+TEST_CASE("a loss of the second payment has a story although it has no fault") {
+  TrialRow row;
+  row.outcome = Outcome::lost;
+  row.broken_jobs = {2};
+  row.story = {{.text = "first", .moment = Moment{MomentKind::delivered, 1}},
+               {.text = "second", .moment = Moment{MomentKind::delivered, 2}},
+               {.text = "read", .moment = Moment{MomentKind::queried, 2}, .has_damage = true}};
+  CHECK(steps_of_run(row) == Names{"second", "read"});
+}
+
 TEST_CASE("the story of a concurrent duplicate shows what the second copy read") {
   TrialRow row;
   row.faults = {{FaultAction::twin, {MomentKind::committing}}};
@@ -126,6 +138,16 @@ TEST_CASE("a job that RQ has popped gets RQ's remedy") {
   const Cause cause = cause_of_lost_job("RQ", {Clue::unlisted_job});
   CHECK(cause.ids.at(0) == "pop_window");
   CHECK(cause.fixes.at(0).find("one queue") != std::string::npos);
+}
+
+TEST_CASE("a late acknowledgment is not offered as the whole fix for a pop that gets no response") {
+  const auto fix_of = [](FaultAction action) {
+    const Cause cause = cause_of_lost_job("Celery", {Clue::unstored_job}, {action, {MomentKind::called}});
+    CHECK(cause.ids.at(0) == "popped_job");
+    return cause.fixes.at(0);
+  };
+  CHECK(fix_of(FaultAction::cut).contains("still loses the job"));
+  CHECK_FALSE(fix_of(FaultAction::kill).contains("still loses the job"));
 }
 
 TEST_CASE("a cause cites the requests, and asks for nothing that they show", "[real][state]") {

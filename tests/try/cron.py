@@ -1,5 +1,6 @@
 #!/usr/bin/env -S python3 -B
 """cron.py ACKBOARD [CLASS]: tests --cron with correct and broken scheduled jobs."""
+import json
 import subprocess
 import sys
 
@@ -27,6 +28,20 @@ class Runs(Trials):
         self.assertIn("overlapping", self.trial(1, ""))
         self.assertEqual(self.faults("twice", "lost"),
                          {"twin before the SQLite write", "overlap before the SQLite write"})
+
+    def test_the_story_of_an_overlap_has_both_writes_with_their_line(self):
+        self.new_folder()
+        subprocess.run(["sqlite3", self.folder / "shop.db", SCHEMA], check=True)
+        (self.folder / "job.py").write_text(
+            "import sqlite3\n"
+            "db = sqlite3.connect('shop.db', isolation_level=None, timeout=30)\n"
+            "for loan, in db.execute('select id from loans where not is_charged').fetchall():\n"
+            "    db.execute('insert into fees values (?, 250)', [loan])\n"
+            "    db.execute('update loans set is_charged = true where id = ?', [loan])\n")
+        self.run_try(1, "--cron", "--jobs", "1", "--setup", f'sqlite3 shop.db "{DUE}"',
+                     "--fault", "twin before the SQLite write of job 1", "--", sys.executable, "job.py")
+        steps = json.loads((self.folder / "report.json").read_text())["problems"][0]["steps"]
+        self.assertEqual([step.rpartition(" ")[2] for step in steps if "insert into fees" in step], ["[job.py:4]"] * 2)
 
     def test_a_claim_passes_also_from_a_settings_file(self):
         self.trial(0, "claims", *STRICT, "--save", "trial.json")

@@ -61,6 +61,18 @@ TEST_CASE("stages: a correct consumer passes the same faults in fewer processes"
   CHECK(std::ranges::any_of(kept.history.runs, &Run::is_reused));
 }
 
+TEST_CASE("stages: a trial that ends before a fault does not take a control run for that fault's run") {
+  ScriptedTrial trial(correct);
+  bool is_interrupted = false;
+  trial.options.interrupted = [&] { return is_interrupted; };
+  trial.options.progress = [&](std::size_t, std::size_t) {
+    if (!std::exchange(is_interrupted, true))
+      trial.recorder.start_run({workload_of(WorkloadKind::plain, 1)}).is_reused = true;
+  };
+  CHECK(trial.run().rows.empty());
+  CHECK(trial.loop.ending().end == TrialEnd::interrupted);
+}
+
 TEST_CASE("stages: a failure is reported only after a new process has confirmed it") {
   ScriptedTrial trial(swallows_errors);
   trial.keeps_process = trial.options.fails_fast = true;

@@ -305,7 +305,8 @@ bool loses_popped_job(const Symptom& seen) {
          (std::any_of(seen.row.story.begin(), fault, pops_job) || seen.shows(Clue::fault_after_ack));
 }
 
-Diagnosis diagnosis_of_pop(const TrialAnswer& answer) {
+Diagnosis diagnosis_of_pop(const Symptom& seen) {
+  const TrialAnswer& answer = seen.answer;
   const std::string library = answer.queue_library.empty() ? "Your worker" : answer.queue_library;
   const std::string plain =
       "Keep the job in Redis until it is done. If a library pops it, turn on its late acknowledgment, if it "
@@ -317,10 +318,15 @@ Diagnosis diagnosis_of_pop(const TrialAnswer& answer) {
                 " pops the job from Redis, and stores it again only with its next request. That window is " +
                 (answer.queue_library.empty() ? "short." : library + "'s own."),
             in_own_terms(answer, "pop", plain)};
+  // A late acknowledgment does not bring back a job whose pop got no response.
+  const bool outlasts_fix = seen.makes(Move::cut) && is_destructive_pop(seen.row.request) &&
+                            !in_own_terms(answer, "early_ack", "").empty();
+  const std::string window = outlasts_fix ? in_own_terms(answer, "pop", "") : "";
   return {"popped_job", shown::kWrites,
           answer.queue_library.empty() ? "A pop removes the job from Redis before its work is done."
                                        : library + " removes the job from Redis before its work is done.",
-          in_own_terms(answer, "early_ack", plain)};
+          in_own_terms(answer, "early_ack", plain) +
+              (window.empty() ? "" : " This fault then still loses the job. " + window)};
 }
 
 // The queue's rows show the job as taken, although no worker has it.
@@ -398,7 +404,7 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   if (MaybeDiagnosis known = diagnosis_of_taken_job(seen)) return known;
   if (seen.row.harms.contains(Harm::no_recovery) || seen.harm == Harm::never_accepted)
     return diagnosis_of_stuck_payment(seen);
-  if (loses_popped_job(seen)) return diagnosis_of_pop(seen.answer);
+  if (loses_popped_job(seen)) return diagnosis_of_pop(seen);
   if (MaybeDiagnosis known = diagnosis_of_leftover(seen)) return known;
   if (!seen.was_interrupted()) {
     if (MaybeDiagnosis known = diagnosis_of_conflict(seen)) return known;

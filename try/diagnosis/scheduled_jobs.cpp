@@ -23,14 +23,16 @@ bool has_left_nothing(const TrialRow& row, bool has_timer) {
   return false;
 }
 
-// Whether one run sent a mail for the first payment twice, and not a period apart.
-bool mails_twice_at_once(const TrialRow& row) {
-  const StoryLine* mail = nullptr;
-  for (const StoryLine& line : row.story) {
-    if (line.moment && line.moment->kind == MomentKind::delivered) mail = nullptr;
+// Whether one run sent more mails for the first payment than usual, and not a period apart.
+bool mails_twice_at_once(const Symptom& seen) {
+  const auto usual = std::ranges::count(seen.answer.sights, MomentKind::mailing, &Sight::kind);
+  std::vector<std::chrono::microseconds> mails;  // of the last minute
+  for (const StoryLine& line : seen.row.story) {
+    if (line.moment && line.moment->kind == MomentKind::delivered) mails.clear();
     if (!line.moment || line.moment->kind != MomentKind::mailing || line.moment->job != 1) continue;
-    if (mail != nullptr && line.at - mail->at < std::chrono::minutes(1)) return true;
-    mail = &line;
+    std::erase_if(mails, [&](auto at) { return line.at - at >= std::chrono::minutes(1); });
+    mails.push_back(line.at);
+    if (mails.size() > 1 && std::ssize(mails) > usual) return true;
   }
   return false;
 }
@@ -62,7 +64,7 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
   if (seen.has(FaultAction::missed_run) && !seen.is_duplicate())
     return Diagnosis{"missed_run", shown::kDeliveries | shown::kWrites,
                      "The next run does not make up for a missed one.", catch_up};
-  if (seen.has(FaultAction::missed_run) && seen.harm == Harm::duplicate_mail && mails_twice_at_once(seen.row))
+  if (seen.has(FaultAction::missed_run) && seen.harm == Harm::duplicate_mail && mails_twice_at_once(seen))
     return Diagnosis{"catch_up_repeats", shown::kDeliveries | shown::kSends,
                      "The late run sends the same mail once for each period.",
                      "After a missed run, send each mail only once."};
@@ -72,15 +74,18 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
         "Finished work becomes due again in a later period.",
         "Record that the work is done, and select only what has no such record. If that repeat is "
         "intended, add --skip \"more runs\"."};
-  // A lock would not help, and neither would a single instance.
+  // Only the user knows whether the work is meant to recur, so the fix covers both cases.
   if (seen.is_duplicate() && seen.shows(Clue::recurring_work) && !seen.was_interrupted() &&
       !seen.has_two_copies() && !seen.has(FaultAction::new_work))
-    return Diagnosis{"still_due", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
-                     tells(kSecondInstanceLine)
-                         ? "Finished work is still due in later ticks, and a second instance adds its own."
-                         : "Finished work is still due in a later run.",
-                     "Record that the work is done, and select only what has no such record. If it is due in "
-                     "each period, record the period too, under a unique constraint."};
+    return Diagnosis{
+        "still_due", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
+        tells(kSecondInstanceLine)
+            ? "Finished work is still due in later ticks, and a second instance adds its own."
+            : "Finished work is still due in a later run.",
+        "Record that the work is done, and select only what has no such record. If it is due in each period, "
+        "record the period too, under a unique constraint" +
+            std::string(tells(kSecondInstanceLine) ? ", or add --replicas 1 if only one instance ever runs."
+                                                   : ".")};
   if (seen.has(FaultAction::new_work))
     return Diagnosis{"work_between_steps", shown::kReads | shown::kWrites,
                      "The steps of a run disagree about work that became due between them.",

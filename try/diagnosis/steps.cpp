@@ -51,12 +51,13 @@ class StepChooser {
             ? 0
             : std::ranges::find(story, StoryLine::Kind::fault, &StoryLine::kind) - story.begin();
     std::set<std::tuple<Weight, std::ptrdiff_t, std::ptrdiff_t>> ranked;
-    std::multiset<std::tuple<MomentKind, std::uint32_t, std::string>> seen;
+    std::multiset<std::tuple<MomentKind, std::uint32_t, std::string, bool>> seen;
     for (auto line = story.begin(); line != story.end(); ++line) {
       const std::ptrdiff_t index = line - story.begin();
       Weight weight = weight_of(*line, index + 1 == fault, index > fault);
       const Moment moment = line->moment.value_or(Moment{});
-      const auto step = seen.emplace(moment.kind, moment.job, line->moment ? line->request : line->text);
+      const auto step = seen.emplace(moment.kind, moment.job, line->moment ? line->request : line->text,
+                                     line->text.starts_with(kSecondCopyPrefix));
       if (weight != Weight::fault && seen.count(*step) > (line->moment ? 2 : 1)) weight = Weight::none;
       if (line->kind == StoryLine::Kind::fault && index > fault && row_.faults.size() == 1)
         weight = Weight::context;
@@ -90,7 +91,7 @@ class StepChooser {
     if (line.has_damage || (is_of_place && kind == MomentKind::written)) return Weight::damage;
     if (precedes_fault && !is_workload_) return Weight::turn;
     // The fault of one payment may harm only a later one.
-    if (kind == MomentKind::delivered && follows_fault &&
+    if (kind == MomentKind::delivered && follows_fault && !row_.faults.empty() &&
         line.moment->job != row_.faults.front().moment.job && row_.broken_jobs.size() == 1 &&
         *row_.broken_jobs.begin() == line.moment->job)
       return Weight::damage;

@@ -21,7 +21,8 @@ struct Foreknowledge {
   std::optional<OwnTimer> own_timer;
   bool rejects_usual_alone = false;
   bool separates_api_objects = false;
-  // A scheduled job may keep working on the payments of earlier attempts. They alone begin no further one.
+  // A scheduled job may keep working on the payments of earlier attempts. Learning them does not restart the
+  // trial.
   std::set<JobId> earlier_payments;
 
   friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;

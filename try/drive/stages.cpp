@@ -125,7 +125,8 @@ Task<> Stages::run_plan(const Plan& plan) {
       continue;
     }
     if (schedule.starts_with(FaultAction::sequence)) co_await controls_.sample_sequence();
-    if (loop.is_ok()) co_await executor_.execute(schedule, may_reuse);
+    if (!loop.is_ok()) co_return;  // the last run would be another one
+    co_await executor_.execute(schedule, may_reuse);
     std::size_t run = history.runs.back().index;
     co_await repeats_.repeat_if_unusable(run);
     co_await end_if_spoiled(history.runs[run]);

@@ -57,7 +57,9 @@ class Injector : private TrialContext {
   UnnamedMessages unnamed_messages{static_cast<const TrialContext&>(*this)};
   // Receives the trace's line for each event, before any fault is applied.
   std::function<void(StoryLine&, const Connection&)> on_event = [](StoryLine&, const Connection&) {};
-  // If this is set, it runs next, while the event is held. The line is the last one of the run.
+  // Runs when the second copy has had its turn, before the first one continues.
+  std::function<void()> on_resume = [] {};
+  // If this is set, it runs after on_event, while the event is held. The line is the last one of the run.
   std::function<Task<>(Run&, ConnectionPointer)> while_held;
 
  private:

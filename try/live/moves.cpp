@@ -336,6 +336,7 @@ Task<> Injector::duplicate(TrialFault fault, Job& job, ConsumerPointer consumer)
     co_await waiter_.await_relay(run, kNever, longest_pause);
   }
   run.is_duplicating = false;
+  on_resume();
   if (run.hits_at(fault.moment)) co_return;
   recorder.trace(run, is_publish(fault.moment.kind)
                           ? "The message that the first copy published is lost with its connection."

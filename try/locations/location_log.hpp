@@ -26,6 +26,8 @@ class LocationLog {
   void add(std::string_view bytes);
   // The location of a request that has just arrived on this socket. `request` describes it, and may be empty.
   CodeLocation take(SocketPorts ports, std::string_view request);
+  // All processes share one list of SQLite statements. This goes back to that of a process that was paused.
+  void rewind_sqlite(CodeLocation paused) { sockets_[{}] = {{}, std::move(paused)}; }
 
   struct Record {
     std::string text;

@@ -72,6 +72,10 @@ class SourceLines {
 Locator::Locator(const SourceContext& context) : SourceContext(context) {
   if (!options.locates) return;
   injector.on_event = [this](StoryLine& line, const Connection& connection) { locate(line, connection); };
+  injector.on_resume = [this] {
+    read_log();
+    if (log_) log_->rewind_sqlite(last_sqlite_);
+  };
   supervisor.before_launch = [this](Consumer& consumer) { add_preloads(consumer); };
 }
 
@@ -276,6 +280,7 @@ void Locator::locate(StoryLine& line, const Connection& connection) {
                            connection.socket.local_endpoint(closed).port()};
   if (is_sqlite) {
     line.location = log_->take({}, "");
+    if (!history.runs.back().is_duplicating) last_sqlite_ = line.location;
   } else if (sender.first != 0) {
     // The request of a commit lists earlier statements, whose words would mislead the search.
     line.location = log_->take(sender, point == MomentKind::committing ? "commit" : line.request);

@@ -52,6 +52,7 @@ class Locator : private SourceContext {
   std::set<MomentKind> inspected_points_;
   std::optional<LocationLog> log_;  // during a run
   std::ifstream file_;
+  CodeLocation last_sqlite_;      // of the first copy of a payment
   std::vector<LocatedRun> runs_;  // with whole stacks
 };
 

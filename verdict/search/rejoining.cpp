@@ -79,14 +79,18 @@ Rejoining::Rejoining(const Board& board, const std::vector<Goal>& goals, const S
 
 std::optional<MissedGoals> Rejoining::judge(RunJudge& judge, const Probe& probe) {
   std::vector<Future> futures;
+  bool has_joined = false;
   RunJudge::How how{.last_hits_at = probe.at};
   if (!marks_.empty())
     how.ends_well = [&](Simulation& run) {
-      return ends_well(run, later(probe.at, probe.fault.amount), futures);
+      return has_joined = ends_well(run, later(probe.at, probe.fault.amount), futures);
     };
   const std::optional<MissedGoals> missed = judge.judge({&probe.fault, 1}, how);
+  // If a fault at a moment violates a goal, RunJudge returns the result of its replay, which has other
+  // hashes.
+  const bool is_own_result = has_joined || probe.fault.point.question != Question::moment;
   const std::scoped_lock lock(mutex_);
-  if (missed == MissedGoals{0}) safe_.insert(futures.begin(), futures.end());
+  if (is_own_result && missed == MissedGoals{0}) safe_.insert(futures.begin(), futures.end());
   return missed;
 }
 

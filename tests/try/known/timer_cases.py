@@ -23,7 +23,7 @@ CASES = {
     "timer_forgets_charge": Case(daily("loop", "forget_charge", ""), FAIL,
                                  says=(*EVERY_TICK, r"\d\. A second instance of your consumer"), is_quick=False),
     "timer_forgets_credit": Case(daily("loop", "forget_credit", SECOND_RUN), FAIL, says=EVERY_TICK,
-                                 never_says=(r"id=try-\d", "add --replicas 1")),
+                                 never_says=(r"id=try-\d",)),
     "timer_reminds_twice": Case(daily("loop", "remind_twice", "missed run at the start of job 1", "--smtp"), FAIL,
                                 says=("still due in a later run", "payment 2: update invoices, in the rows of an earlier"), never_says=("once for each period", "insert into")),
     "timer_interest_crash": Case(daily("loop", "interest", "kill before the SQLite write of job 1"), QUESTION),

@@ -1,4 +1,4 @@
-"""Endpoints whose worst bug is easy to hide. Usage: two_bugs.py HANDLER, or two_bugs.py worker [updates]"""
+"""Endpoints whose worst bug is easy to hide. Usage: two_bugs.py HANDLER, or two_bugs.py worker [updates|counts]"""
 import json
 import os
 import smtplib
@@ -122,6 +122,10 @@ def worker():
         if sys.argv[2:] == ["updates"]:
             with postgres() as db:
                 db.cursor().execute("update subscriptions set status = 'billed' where id = %s", [subscription])
+        elif sys.argv[2:] == ["counts"]:  # needs no row of its own
+            with postgres() as db:
+                db.cursor().execute("select count(*) from subscriptions where id <> %s", [subscription])
+            queue().hset("welcomed", subscription, 1)
         else:
             welcome_if_subscribed(subscription)
 

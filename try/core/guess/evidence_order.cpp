@@ -5,6 +5,7 @@
 #include <span>
 
 #include "try/core/compare/runs.hpp"
+#include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -221,17 +222,56 @@ std::string table_of_missed_write(const History& history, const Job& job) {
   return "";
 }
 
-// A statement that begins a transaction while another one is open comes over another connection.
+std::string table_of_missed_read(const History& history, const Job& job) {
+  const std::span<const Sight> early = before_own_commit(job);
+  const auto has_effect = [](const Sight& each) {
+    return is_work(each) && party_at(each.kind) != Party::source && each.kind != MomentKind::connecting &&
+           !is_destructive_pop(each.operation) && each.durability != Durability::read;
+  };
+  if (early.empty() || std::ranges::any_of(job.sights, has_effect) ||
+      std::ranges::any_of(std::span(job.sights).subspan(early.size()), is_statement_of_worker))
+    return "";
+  // A row of an earlier transaction is visible.
+  const std::span open(std::find_if(std::next(early.rbegin()), early.rend(), is_own_commit).base(),
+                       early.end());
+  for (const auto& [place, info] : history.stores.places) {
+    const auto inserts = [&, &table = place](const Sight& each) {
+      return !each.is_of_worker && boost::istarts_with(each.operation, "insert") && is_write_of(each, table);
+    };
+    const auto reads = [&, &table = place](const Sight& each) {
+      return is_statement_of_worker(each) && writes_to({Request::Kind::write, each.operation}, table);
+    };
+    if (!info.is_key_value && std::ranges::any_of(open, inserts) && std::ranges::any_of(open, reads))
+      return place.name;
+  }
+  return "";
+}
+
+// A statement that begins a transaction while another one is open comes over another connection, unless an
+// error or a rollback has ended the first. A later read would have found the row.
 std::string table_read_before_commit(const History& history, const Job& job) {
   const std::vector<Sight>& sights = job.sights;
+  if (!std::ranges::all_of(job.requests, &std::string::empty, &Request::error)) return "";
+  const bool has_lone_read = std::ranges::any_of(job.requests, [](const Request& each) {
+    return each.kind == Request::Kind::read && !each.is_in_transaction;
+  });
   for (const auto& [place, info] : history.stores.places) {
     const auto write = first_write_of(sights, place);
     const auto commit = std::ranges::find(write, sights.end(), MomentKind::committing, &Sight::kind);
-    const auto reads_it = [&, &name = place.name](const Sight& each) {
-      return each.durability == Durability::read && !each.continues_transaction &&
+    if (commit == sights.end() || !boost::istarts_with(write->operation, "insert")) continue;
+    const auto read = std::find_if(write, commit, [&, &name = place.name](const Sight& each) {
+      return each.kind == MomentKind::queried && each.durability == Durability::read &&
+             !each.continues_transaction &&
              std::ranges::count(each.unlocked_reads, boost::to_lower_copy(name)) > 0;
+    });
+    const bool may_follow_rollback =
+        !has_lone_read && std::ranges::any_of(read, commit, &Sight::continues_transaction);
+    const auto uses_it = [&, &table = place](const Sight& each) {
+      return named_form_of(each.kind) == MomentKind::queried &&
+             writes_to({Request::Kind::write, each.operation}, table);
     };
-    if (commit != sights.end() && std::any_of(write, commit, reads_it)) return place.name;
+    if (read != commit && !may_follow_rollback && std::none_of(commit, sights.end(), uses_it))
+      return place.name;
   }
   return "";
 }

@@ -26,7 +26,10 @@ bool adds_job_before_commit(const std::vector<Sight>& sights);
 bool drops_job_before_commit(const Job& job);
 // The table of that transaction to which the worker tried to write before the commit, or an empty string.
 std::string table_of_missed_write(const History& history, const Job& job);
-// The table that another connection read between the job's write to it and the commit, or an empty string.
+// The table into which that transaction inserted, if the worker read it before the commit and never
+// afterwards.
+std::string table_of_missed_read(const History& history, const Job& job);
+// The table that another connection read only between the job's insert and its commit, or an empty string.
 std::string table_read_before_commit(const History& history, const Job& job);
 // Marks the lines that show such early work: the addition of its job, its first query and the commit.
 void mark_early_work(const Run& run, const Job& job, std::vector<StoryLine>& story);

@@ -168,24 +168,30 @@ std::map<std::string, std::string> damage_without_fault(const History& history) 
 
 TrialRow story_without_fault(const History& history) {
   TrialRow row;
-  if (damage_without_fault(history).empty()) return row;
+  const std::map<std::string, std::string> damage = damage_without_fault(history);
+  if (damage.empty()) return row;
   const Run& run = history.fault_free();
+  const auto early = std::ranges::find_if(run.jobs, [&](const Job& job) {
+    return (damage.contains("job") && drops_job_before_commit(job)) ||
+           (damage.contains("mail") && job.mails == 0 && !table_read_before_commit(history, job).empty());
+  });
   const auto sends_of = [](const Job& job) {
-    std::size_t sends = job.mails;
+    std::size_t sends = job.mails + job.uncommitted_messages;
     for (const auto& each : job.charges) sends += each.second.size();
     return sends;
   };
-  const auto is_early = [&](const Job& job) {
-    return drops_job_before_commit(job) ||
-           (history.traits.certain_losses.contains("mail") && job.mails == 0 &&
-            !table_read_before_commit(history, job).empty());
-  };
-  const auto early = std::ranges::find_if(run.jobs, is_early);
-  const Job& job = early != run.jobs.end() ? *early : *std::ranges::max_element(run.jobs, {}, sends_of);
-  row.outcome = early != run.jobs.end() ? Outcome::lost : Outcome::twice;
+  const bool is_early = early != run.jobs.end();
+  const auto is_message = [](const auto& each) { return each.first.starts_with("message"); };
+  // A queue that deduplicates keeps the first payment's message, and drops a later one.
+  const bool is_dropped =
+      std::ranges::all_of(damage, [](const auto& each) { return each.first.starts_with("message:"); });
+  const Job& job = is_early     ? *early
+                   : is_dropped ? run.jobs.back()
+                                : *std::ranges::max_element(run.jobs, {}, sends_of);
+  row.outcome = is_early || std::ranges::all_of(damage, is_message) ? Outcome::lost : Outcome::twice;
   row.broken_jobs = {job.number};
   row.story = run.story;
-  if (early != run.jobs.end()) mark_early_work(run, job, row.story);
+  if (is_early) mark_early_work(run, job, row.story);
   return row;
 }
 

@@ -8,6 +8,7 @@
 #include "try/core/cause_ids.hpp"
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/batch_messages.hpp"
+#include "try/core/compare/effects.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/elements.hpp"
@@ -440,7 +441,11 @@ std::optional<std::string> early_job_loss(const TrialOptions& options, const His
   if (const std::string table = table_of_missed_write(history, *job); !table.empty())
     return start + "its write to " + table + " changed no row";
   const auto has_mail = [](const Job& each) { return each.mails > 0; };
-  return options.setting("smtp").empty() || std::ranges::all_of(jobs, has_mail) ? "" : start + "sent no mail";
+  if (!options.setting("smtp").empty() && !std::ranges::all_of(jobs, has_mail)) return start + "sent no mail";
+  // The job's work may be in a file, or in a place that only the user's commands can see.
+  if (history.traits.has_unwatched_state || !effect_commands(options).empty()) return "";
+  const std::string table = table_of_missed_read(history, *job);
+  return table.empty() ? "" : start + "did nothing after it had looked for its row in " + table;
 }
 
 std::string cause_of_wrong_effects(const History& history) {

@@ -175,8 +175,8 @@ void Sleepers::find_threads() {
 // thread gets that ID before /proc lists it, so a search counts only if no thread ran around it.
 bool Sleepers::look(bool is_thorough) {
   constexpr std::size_t kStateReach = 48;  // the ID, and the name in parentheses
-  // A step of the clock has up to two still looks. A thread that sleeps through two steps will probably go
-  // on.
+  // A step of the clock has up to two still looks. A thread that sleeps through two steps will probably keep
+  // sleeping.
   constexpr int kLooksOfIdleThread = 4;
   bool is_still = !threads_.empty();
   busy_ = 0;

@@ -311,8 +311,9 @@ class MockProvider : public Service, private ServiceContext {
     if (call.effect == ApiEffect::once_unless_interrupted) traits.mail_like_operations.insert(call.operation);
     executions.push_back(std::move(terms));
     record_fields(job, call);
-    if (executions.size() <=
-        std::max(1U, count_of(history.fault_free().jobs.front().charges, call.operation)))
+    if (recorder.is_closed(job.id) ||
+        executions.size() <=
+            std::max(1U, count_of(history.fault_free().jobs.front().charges, call.operation)))
       return;
     const Party provider = party_at(MomentKind::charged);
     recorder.trace(

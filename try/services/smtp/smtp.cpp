@@ -154,8 +154,10 @@ class MailSink : public Service, private ServiceContext {
     const Job& job = history.fault_free().jobs.front();
     const std::string table = table_read_before_commit(history, job);
     if (!table.empty())
-      traits.certain_losses["mail"] = "another connection read " + table + " before the write for " +
-                                      job.name() + " was committed, and no mail followed";
+      traits.certain_losses["mail"] = "another connection read " + table + " before the row of " +
+                                      job.name() +
+                                      " was committed, and no mail followed (if your consumer sends its mail "
+                                      "elsewhere, make it read SMTP_HOST and SMTP_PORT)";
     return !table.empty();
   }
 
