@@ -185,7 +185,7 @@ if(ackboard_has_try)
                        broken_timer correct_timer "*_key_of_a_*" broken_short_key_beside_cache broken_expiring_total correct_cached_order broken_flushed_redis
                        broken_unended_line broken_lettered_files broken_lost_publish broken_parking_hours
                        "rent_of_*_day" "renewal_*" "mail_for_*" reminder_on_both_sides unrecorded_reminder key_with_date
-                       whole_row job_before_commit read_before_commit work_before_commit thread_before_commit
+                       whole_row job_before_commit read_before_commit "work_before_commit_*" thread_before_commit
                        never_mails mails_everyone "broken_spool*" correct_json_log second_fee)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>

@@ -1,4 +1,4 @@
-"""Endpoints whose worst bug is easy to hide. Usage: two_bugs.py HANDLER, or two_bugs.py worker [updates|counts]"""
+"""Endpoints whose worst bug is easy to hide. Usage: two_bugs.py HANDLER, or two_bugs.py worker [MODE]"""
 import json
 import os
 import smtplib
@@ -125,6 +125,9 @@ def worker():
         elif sys.argv[2:] == ["counts"]:  # needs no row of its own
             with postgres() as db:
                 db.cursor().execute("select count(*) from subscriptions where id <> %s", [subscription])
+        elif sys.argv[2:] == ["notes"]:  # works whether or not it finds the row
+            with postgres() as db:
+                db.cursor().execute("select status from subscriptions where id = %s", [subscription])
             queue().hset("welcomed", subscription, 1)
         else:
             welcome_if_subscribed(subscription)

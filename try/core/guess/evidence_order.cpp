@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
+#include <regex>
 #include <span>
 
 #include "try/core/compare/runs.hpp"
@@ -231,6 +232,8 @@ std::string table_of_missed_read(const History& history, const Job& job) {
   if (early.empty() || std::ranges::any_of(job.sights, has_effect) ||
       std::ranges::any_of(std::span(job.sights).subspan(early.size()), is_statement_of_worker))
     return "";
+  // The only condition is an equality with the payment's ID. Any other query may rightly find nothing.
+  static const std::regex lookup(R"( where \(?[\w".`]+ ?= ?\?\)?( limit \?)?;? ?$)", std::regex::icase);
   // A row of an earlier transaction is visible.
   const std::span open(std::find_if(std::next(early.rbegin()), early.rend(), is_own_commit).base(),
                        early.end());
@@ -239,7 +242,8 @@ std::string table_of_missed_read(const History& history, const Job& job) {
       return !each.is_of_worker && boost::istarts_with(each.operation, "insert") && is_write_of(each, table);
     };
     const auto reads = [&, &table = place](const Sight& each) {
-      return is_statement_of_worker(each) && writes_to({Request::Kind::write, each.operation}, table);
+      return is_work(each) && each.kind == MomentKind::queried && std::regex_search(each.operation, lookup) &&
+             writes_to({Request::Kind::write, each.operation}, table);
     };
     if (!info.is_key_value && std::ranges::any_of(open, inserts) && std::ranges::any_of(open, reads))
       return place.name;

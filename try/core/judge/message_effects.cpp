@@ -442,8 +442,11 @@ std::optional<std::string> early_job_loss(const TrialOptions& options, const His
     return start + "its write to " + table + " changed no row";
   const auto has_mail = [](const Job& each) { return each.mails > 0; };
   if (!options.setting("smtp").empty() && !std::ranges::all_of(jobs, has_mail)) return start + "sent no mail";
-  // The job's work may be in a file, or in a place that only the user's commands can see.
-  if (history.traits.has_unwatched_state || !effect_commands(options).empty()) return "";
+  // The job's work may be in a file, on another server, or where only the user's commands can see it.
+  const Traits& traits = history.traits;
+  if (!traits.watches_files || traits.has_unwatched_state || !traits.other_servers.empty() ||
+      !effect_commands(options).empty())
+    return "";
   const std::string table = table_of_missed_read(history, *job);
   return table.empty() ? "" : start + "did nothing after it had looked for its row in " + table;
 }
