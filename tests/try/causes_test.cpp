@@ -33,7 +33,7 @@ void check_cause(const TestDatabase& postgres, const Case& each) {
 }
 
 Cause cause_of_lost_job(const std::string& library, const std::vector<Clue>& clues,
-                        TrialFault fault = {FaultAction::kill, {MomentKind::committed}}) {
+                        const TrialFault& fault = {FaultAction::kill, {MomentKind::committed}}) {
   TrialAnswer answer;
   answer.source = &Enqueue::kKind;
   answer.queue_library = library;
