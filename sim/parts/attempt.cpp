@@ -30,9 +30,11 @@ ACKBOARD_INLINE void Attempt::start(DeliveryId id) {
   is_in(AttemptPhase::idle);
   DeliveryRow& delivery = simulation_.state().deliveries[index(id)];
   const JobId job = simulation_.state().messages[index(delivery.message)].job;
+  JobRow& job_row = simulation_.state().jobs[index(job)];
+  simulation_.require(++job_row.attempts != 0, "a job has more attempts than its row can count");
   row_ = {.started = simulation_.now(),
           .delivery = static_cast<std::uint32_t>(id),
-          .number = static_cast<std::uint32_t>(++simulation_.state().jobs[index(job)].attempts),
+          .number = static_cast<std::uint32_t>(job_row.attempts),
           .entry = delivery.entry,
           .batch = row_.batch,
           .poll_timer = row_.poll_timer,
