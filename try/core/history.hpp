@@ -322,6 +322,15 @@ struct Baseline {
 };
 
 // What the runs revealed about the consumer. A relay is a background task that finishes work later.
+// What went wrong for a payment in a run without faults.
+struct PlainDamage {
+  enum class Kind : std::uint8_t { lost_by_early_work, repeated, lost };  // a story shows the first kind
+  Kind kind = Kind::lost;
+  std::size_t run = 0;
+  std::uint32_t job = 1;  // its number
+  std::string text{};
+};
+
 struct Traits {
   FurtherFaults further;
   bool sees_commits = false, shares_transactions = false, auto_ack = false, rows_come_late = false;
@@ -362,7 +371,7 @@ struct Traits {
   std::map<std::string, std::string> doubts;    // reasons why the trial cannot pass, each with its advice
   // Writes that Ackboard saw and cannot compare or reach with a fault: by place, the reason.
   std::map<std::string, std::string> uncompared;
-  std::map<std::string, std::string> certain_losses;  // by place, what a service dropped without a fault
+  std::map<std::string, PlainDamage> certain_losses;  // by place
   std::set<std::string> unnamed_channels;             // their notifications name no payment
   std::size_t unattributed_requests = 0;
   // The requests of the first run that were no injection point: by form, the numbers of the payments with

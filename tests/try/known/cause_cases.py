@@ -50,7 +50,8 @@ CASES = {
                                                     "--fault", "cut before the answer of job 1",
                                                     "--worker", "python3 two_bugs.py worker " + mode,
                                                     "--", "python3", "two_bugs.py", "early_job"), QUESTION,
-                                          says=("job before commit",)) for mode in ("counts", "notes")},
+                                          says=("job before commit",))
+       for mode in ("counts", "renewals", "notes")},
     "thread_before_commit": Case(mailing_hook("early_thread"), FAIL,
                                  says=("even without a fault, another connection read subscriptions before",
                                        r"insert into subscriptions.*select \? from subscriptions.*database commits")),

@@ -125,6 +125,9 @@ def worker():
         elif sys.argv[2:] == ["counts"]:  # needs no row of its own
             with postgres() as db:
                 db.cursor().execute("select count(*) from subscriptions where id <> %s", [subscription])
+        elif sys.argv[2:] == ["renewals"]:  # rightly finds no row, also after the commit
+            with postgres() as db:
+                db.cursor().execute("select 1 from subscriptions where renews = %s", [subscription])
         elif sys.argv[2:] == ["notes"]:  # works whether or not it finds the row
             with postgres() as db:
                 db.cursor().execute("select status from subscriptions where id = %s", [subscription])

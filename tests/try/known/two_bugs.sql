@@ -1,2 +1,2 @@
-create table subscriptions (id text primary key, status text, synced_at timestamptz);
+create table subscriptions (id text primary key, status text, synced_at timestamptz, renews text);
 create table credits (id text, kind text, amount int, updated_at timestamptz, primary key (id, kind));

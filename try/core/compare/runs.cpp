@@ -39,6 +39,12 @@ bool works_after_ack(const History& history) {
   return history.traits.rows_come_late || std::ranges::any_of(history.fault_free().jobs, is_late);
 }
 
+bool may_miss_writes(const History& history) {
+  const Traits& traits = history.traits;
+  return !traits.watches_files || traits.has_unwatched_state || !traits.other_servers.empty() ||
+         !traits.unseen_effects.empty() || !traits.uncompared.empty();
+}
+
 bool may_have_relay(const History& history) {
   return history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
 }

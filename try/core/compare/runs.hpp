@@ -14,6 +14,8 @@ const Job& fault_free_job(const History& history, std::uint32_t number);
 const Sight& sight_at(const Run& run, const Moment& moment);
 bool has_concurrent_run(const History& history);
 bool works_after_ack(const History& history);
+// Whether the consumer may keep state where Ackboard sees no write.
+bool may_miss_writes(const History& history);
 // Whether the consumer may work outside of a delivery.
 bool may_have_relay(const History& history);
 // Like may_have_relay(), but reads that directly follow the acknowledgment do not count.

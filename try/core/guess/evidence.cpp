@@ -9,6 +9,7 @@
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/undone_changes.hpp"
 #include "try/core/guess/change_sum.hpp"
+#include "try/core/guess/early_work.hpp"
 #include "try/core/guess/evidence_lines.hpp"
 #include "try/core/guess/evidence_order.hpp"
 #include "try/core/guess/operations.hpp"

@@ -3,11 +3,12 @@
 #include "try/core/judge/baseline.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/standard.hpp"
-#include "try/core/guess/evidence_order.hpp"
+#include "try/core/guess/early_work.hpp"
 #include "try/core/guess/first_effects.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/judge/checker.hpp"
@@ -145,8 +146,8 @@ Baseline baseline_of(const TrialOptions& options, const History& history) {
   return baseline;
 }
 
-std::map<std::string, std::string> damage_without_fault(const History& history) {
-  std::map<std::string, std::string> damage = history.traits.certain_losses;
+std::map<std::string, PlainDamage> damage_without_fault(const History& history) {
+  std::map<std::string, PlainDamage> damage = history.traits.certain_losses;
   if (!history.baseline.standard) return damage;
   for (const Job& job : history.fault_free().jobs) {
     // Requests that name no payment can be counted for the wrong one.
@@ -154,12 +155,12 @@ std::map<std::string, std::string> damage_without_fault(const History& history) 
       const std::uint32_t copies = most_copies(job, operation);
       if (copies > 1 && history.traits.charges_name_jobs && is_payment_operation(operation) &&
           !is_left_to_contract(history, operation))
-        damage.emplace(operation,
-                       job.name() + " was " + charge_verb(history, operation) + " " + times_text(copies));
+        damage.try_emplace(operation, PlainDamage::Kind::repeated, job.run, job.number,
+                           job.name() + " was " + charge_verb(history, operation) + " " + times_text(copies));
     }
     if (job.uncommitted_messages > 0)
-      damage.emplace(
-          "message",
+      damage.try_emplace(
+          "message", PlainDamage::Kind::lost, job.run, job.number,
           "a message for " + job.name() +
               " is lost: your consumer published it in an AMQP transaction that it never committed");
   }
@@ -168,30 +169,15 @@ std::map<std::string, std::string> damage_without_fault(const History& history) 
 
 TrialRow story_without_fault(const History& history) {
   TrialRow row;
-  const std::map<std::string, std::string> damage = damage_without_fault(history);
+  const std::map<std::string, PlainDamage> damage = damage_without_fault(history);
   if (damage.empty()) return row;
-  const Run& run = history.fault_free();
-  const auto early = std::ranges::find_if(run.jobs, [&](const Job& job) {
-    return (damage.contains("job") && drops_job_before_commit(job)) ||
-           (damage.contains("mail") && job.mails == 0 && !table_read_before_commit(history, job).empty());
-  });
-  const auto sends_of = [](const Job& job) {
-    std::size_t sends = job.mails + job.uncommitted_messages;
-    for (const auto& each : job.charges) sends += each.second.size();
-    return sends;
-  };
-  const bool is_early = early != run.jobs.end();
-  const auto is_message = [](const auto& each) { return each.first.starts_with("message"); };
-  // A queue that deduplicates keeps the first payment's message, and drops a later one.
-  const bool is_dropped =
-      std::ranges::all_of(damage, [](const auto& each) { return each.first.starts_with("message:"); });
-  const Job& job = is_early     ? *early
-                   : is_dropped ? run.jobs.back()
-                                : *std::ranges::max_element(run.jobs, {}, sends_of);
-  row.outcome = is_early || std::ranges::all_of(damage, is_message) ? Outcome::lost : Outcome::twice;
-  row.broken_jobs = {job.number};
+  const PlainDamage shown = std::ranges::min(damage | std::views::values, {}, &PlainDamage::kind);
+  const Run& run = history.runs.at(shown.run);
+  row.outcome = shown.kind == PlainDamage::Kind::repeated ? Outcome::twice : Outcome::lost;
+  row.broken_jobs = {shown.job};
   row.story = run.story;
-  if (is_early) mark_early_work(run, job, row.story);
+  if (shown.kind == PlainDamage::Kind::lost_by_early_work)
+    mark_early_work(run, run.jobs.at(shown.job - 1), row.story);
   return row;
 }
 

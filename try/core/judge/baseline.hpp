@@ -6,7 +6,7 @@
 namespace ackboard::trial {
 
 // What went wrong, by place: a payment that was charged twice, or a message that was lost.
-std::map<std::string, std::string> damage_without_fault(const History& history);
+std::map<std::string, PlainDamage> damage_without_fault(const History& history);
 // The story of that damage. The row is empty if there is none.
 TrialRow story_without_fault(const History& history);
 

@@ -13,7 +13,6 @@
 #include "try/core/compare/runs.hpp"
 #include "try/core/elements.hpp"
 #include "try/core/guess/calendar_columns.hpp"
-#include "try/core/guess/evidence_order.hpp"
 #include "try/core/guess/place_role.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/judge/baseline.hpp"
@@ -400,7 +399,8 @@ std::map<std::string, std::string> unstorable_values(const History& history) {
 }
 
 std::map<std::string, std::string> wrong_effects(const History& history) {
-  std::map<std::string, std::string> wrong = damage_without_fault(history);
+  std::map<std::string, std::string> wrong;
+  for (const auto& [place, damage] : damage_without_fault(history)) wrong[place] = damage.text;
   if (!history.baseline.standard) return wrong;
   for (const ContractEffect& effect : history.baseline.standard->contract.effects) {
     // An effect in a place that was not read is unknown, and not absent.
@@ -431,24 +431,6 @@ bool abandons_write(const Job& job) {
         return each.kind == Request::Kind::write && each.is_in_transaction && each.error.empty();
       });
   return has_begun && !job.seen.contains(MomentKind::written) && !job.seen.contains(MomentKind::committing);
-}
-
-std::optional<std::string> early_job_loss(const TrialOptions& options, const History& history) {
-  const std::vector<Job>& jobs = history.fault_free().jobs;
-  const auto job = std::ranges::find_if(jobs, drops_job_before_commit);
-  if (job == jobs.end()) return std::nullopt;
-  const std::string start = "the job for " + job->name() + " ran before its transaction committed, and ";
-  if (const std::string table = table_of_missed_write(history, *job); !table.empty())
-    return start + "its write to " + table + " changed no row";
-  const auto has_mail = [](const Job& each) { return each.mails > 0; };
-  if (!options.setting("smtp").empty() && !std::ranges::all_of(jobs, has_mail)) return start + "sent no mail";
-  // The job's work may be in a file, on another server, or where only the user's commands can see it.
-  const Traits& traits = history.traits;
-  if (!traits.watches_files || traits.has_unwatched_state || !traits.other_servers.empty() ||
-      !effect_commands(options).empty())
-    return "";
-  const std::string table = table_of_missed_read(history, *job);
-  return table.empty() ? "" : start + "did nothing after it had looked for its row in " + table;
 }
 
 std::string cause_of_wrong_effects(const History& history) {

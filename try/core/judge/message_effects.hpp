@@ -15,9 +15,6 @@ std::map<std::string, std::string> wrong_effects(const History& history);
 std::string unawaited_effect(const History& history);
 // Sentences on the first of them. The text is empty if the runs show no cause.
 std::string cause_of_wrong_effects(const History& history);
-// Describes what a job of the first run has lost by running before its transaction committed. The text is
-// empty if its work may only be invisible. Returns nothing if no job ran so early.
-std::optional<std::string> early_job_loss(const TrialOptions& options, const History& history);
 // Whether the job began to write to a database, and then committed nothing.
 bool abandons_write(const Job& job);
 // How many of the effects have not begun for this job of the first run.

@@ -13,12 +13,6 @@ bool is_unconfirmed_write(MomentKind kind) {
 
 }  // namespace
 
-bool may_miss_writes(const History& history) {
-  const Traits& traits = history.traits;
-  return !traits.watches_files || traits.has_unwatched_state || !traits.other_servers.empty() ||
-         !traits.unseen_effects.empty() || !traits.uncompared.empty();
-}
-
 Equivalents::Equivalents(const Choices& choices) : choices_(choices) {
   group_kills(points_of(choices.history.usual_run()));
 }

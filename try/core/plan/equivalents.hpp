@@ -5,9 +5,6 @@
 
 namespace ackboard::trial {
 
-// Whether the consumer may keep state where Ackboard sees no write.
-bool may_miss_writes(const History& history);
-
 class Equivalents {
  public:
   explicit Equivalents(const Choices& choices);

@@ -55,8 +55,9 @@ class FifoWindow : private TrialContext {
                                                 "delivered. If both matter, add the "
                                                 "kind of message to that ID."};
     } else {
-      traits.certain_losses["message:" + name] =
-          "a message to " + name + " is lost, because another payment has used its MessageDeduplicationId";
+      traits.certain_losses["message:" + name] = {
+          PlainDamage::Kind::lost, job.run, job.number,
+          "a message to " + name + " is lost, because another payment has used its MessageDeduplicationId"};
     }
     return false;
   }

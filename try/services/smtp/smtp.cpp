@@ -6,7 +6,7 @@
 #include <boost/algorithm/string/erase.hpp>
 #include <sstream>
 
-#include "try/core/guess/evidence_order.hpp"
+#include "try/core/guess/early_work.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
 #include "try/core/judge/scheduled_work.hpp"
@@ -154,10 +154,11 @@ class MailSink : public Service, private ServiceContext {
     const Job& job = history.fault_free().jobs.front();
     const std::string table = table_read_before_commit(history, job);
     if (!table.empty())
-      traits.certain_losses["mail"] = "another connection read " + table + " before the row of " +
-                                      job.name() +
-                                      " was committed, and no mail followed (if your consumer sends its mail "
-                                      "elsewhere, make it read SMTP_HOST and SMTP_PORT)";
+      traits.certain_losses["mail"] = {
+          PlainDamage::Kind::lost_by_early_work, job.run, job.number,
+          "another connection read " + table + " before the row of " + job.name() +
+              " was committed, and no mail followed (if your consumer sends its mail "
+              "elsewhere, make it read SMTP_HOST and SMTP_PORT)"};
     return !table.empty();
   }
 
@@ -168,11 +169,13 @@ class MailSink : public Service, private ServiceContext {
     const std::vector<Job>& jobs = history.fault_free().jobs;
     const bool is_even =
         std::ranges::all_of(jobs, [&](const Job& job) { return job.mails == jobs.front().mails; });
+    const Job& busiest = *std::ranges::max_element(jobs, {}, &Job::mails);
     for (const auto& [content, copies] : first_mails_) {
       if (copies.count > (is_even || copies.are_named ? copies.jobs.size() : jobs.size()))
-        traits.certain_losses["mail"] = "your consumer sent the same mail more than once for one payment (" +
-                                        copies.fields +
-                                        "; if that is right, list \"mail\" in the effects of your contract)";
+        traits.certain_losses["mail"] = {
+            PlainDamage::Kind::repeated, busiest.run, busiest.number,
+            "your consumer sent the same mail more than once for one payment (" + copies.fields +
+                "; if that is right, list \"mail\" in the effects of your contract)"};
     }
   }
 
