@@ -28,6 +28,23 @@ Task<bool> misses_point_once(ScriptedTrial& trial, Job& job, Form form) {
   co_return true;
 }
 
+// An old process queries after its charge instead of before it. With `IsByChance`, a new one can do that too.
+template <bool IsByChance>
+Task<bool> reorders_steps(ScriptedTrial& trial, Job& job, Form form) {
+  const bool is_late = trial.recorder.run_of(job).is_reused || (IsByChance && job.number == 2);
+  if (!is_late) co_await trial.reach(MomentKind::queried, job);
+  const bool is_done = co_await correct(trial, job, form);
+  if (is_late) co_await trial.reach(MomentKind::queried, job);
+  co_return is_done;
+}
+
+// One fault stands for a duplicate that the second process never gets.
+Task<bool> loses_copy(ScriptedTrial& trial, Job& job, Form form) {
+  Run& run = trial.recorder.run_of(job);
+  run.has_lost_replica = fault_name(run.faults, source_of(trial.options)) == "cut after the charge of job 1";
+  return correct(trial, job, form);
+}
+
 // The price rises after the first run, or else for each payment that is delivered again.
 template <bool IsEarlyBird>
 Task<bool> changes_price(ScriptedTrial& trial, Job& job, Form form) {
@@ -59,6 +76,19 @@ TEST_CASE("stages: a correct consumer passes the same faults in fewer processes"
   CHECK(answer.faults == fresh.run().faults);
   CHECK(kept.history.runs.size() == fresh.history.runs.size());
   CHECK(std::ranges::any_of(kept.history.runs, &Run::is_reused));
+}
+
+TEST_CASE("stages: another order of steps needs a new process only if new processes have one order") {
+  const auto runs_of_cut = [](ScriptedTrial::Script script) {
+    ScriptedTrial trial(script);
+    trial.keeps_process = true;
+    CHECK_FALSE(is_failure(trial.run()));
+    return std::ranges::count_if(trial.history.runs, [&](const Run& run) {
+      return fault_name(run.faults, source_of(trial.options)) == "cut after the charge of job 1";
+    });
+  };
+  CHECK(runs_of_cut(reorders_steps<true>) == 1);
+  CHECK(runs_of_cut(reorders_steps<false>) == 2);
 }
 
 TEST_CASE("stages: a trial that ends before a fault does not take a control run for that fault's run") {
@@ -96,6 +126,30 @@ TEST_CASE("stages: a failure that a new process does not repeat is a doubt, and 
   CHECK_FALSE(is_failure(answer));
   CHECK_FALSE(answer.doubts.empty());
   CHECK_FALSE(trial.history.runs.back().is_reused);
+}
+
+TEST_CASE("stages: after a failure, a late retry does not end the reuse, but a hang does") {
+  const auto [has_verdict, end, goes_on] =
+      GENERATE(table<bool, RunEnd, bool>({{true, RunEnd::retry_deadline, true},
+                                          {false, RunEnd::retry_deadline, false},
+                                          {true, RunEnd::progress_deadline, false}}));
+  const ScriptedTrial trial(correct);
+  trial.context().waiter.skipper.has_verdict = has_verdict;
+  RunExecutor executor(trial.context(), {});
+  Run stuck;
+  stuck.end = end;
+  executor.distrust(stuck);
+  CHECK(executor.trusts_reuse == goes_on);
+}
+
+TEST_CASE("stages: a run whose second process got no copy is repeated only while the trial can pass") {
+  ScriptedTrial trial(loses_copy);
+  trial.keeps_process = true;
+  const bool has_verdict = GENERATE(false, true);
+  trial.context().waiter.skipper.has_verdict = has_verdict;
+  const TrialAnswer answer = trial.run();
+  CHECK((!is_failure(answer) && decisive_run(answer) != nullptr));
+  CHECK(std::ranges::count_if(trial.history.runs, &Run::has_lost_replica) == (has_verdict ? 1 : 2));
 }
 
 TEST_CASE("stages: a fault that did not hit is repeated") {

@@ -50,7 +50,8 @@ Task<> Confirmations::review(std::size_t& run) {
         fails && row->is_acceptable && seen.is_serial() && !is_repeat &&
         std::ranges::all_of(damaging_deviations(history, seen),
                             [](const Deviation& each) { return !each.column.empty(); });
-    if (!seen.is_reused && !awaits_rows && !is_stuck_burst && !may_be_chance) {
+    const bool may_be_age = seen.is_reused && (fails || !executor_.can_spare_copy(seen));
+    if (!may_be_age && !awaits_rows && !is_stuck_burst && !may_be_chance) {
       const bool still_fails = co_await controls_.control_values(seen);
       if (!still_fails) co_return;
       cause.runs.clear();
@@ -72,7 +73,7 @@ void Confirmations::compare_with_confirmation(const TrialRow& reused, Run& earli
   const std::optional<TrialRow> row = row_of(options, history, fresh);
   const bool is_refuted = row && row->is_known && is_new_failure(reused);  // only its known damage came again
   if (row && !is_refuted && (row->outcome == reused.outcome || row->doubt == Doubt::drift)) return;
-  executor_.trusts_reuse = false;
+  executor_.distrust(earlier);
   if (!is_break(reused.outcome) || (row && is_new_failure(*row))) return;
   const bool came_late = std::ranges::any_of(history.runs, [&](const Run& first) {
     const std::optional<TrialRow> now = first.faults == fresh.faults && first.index < fresh.index

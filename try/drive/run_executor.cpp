@@ -9,6 +9,15 @@ Task<> RunExecutor::repeat(std::size_t& run, bool awaits_rows) {
   if (loop.is_ok()) run = history.runs.back().index;
 }
 
+// A failure shortens the waits, so a retry can then come too late in any process.
+void RunExecutor::distrust(const Run& run) {
+  if (!waiter.skipper.has_verdict || run.end != RunEnd::retry_deadline) trusts_reuse = false;
+}
+
+bool RunExecutor::can_spare_copy(const Run& run) const {
+  return waiter.skipper.has_verdict && run.has_lost_replica && run.hits == run.faults.size() && !run.is_stuck;
+}
+
 Task<> RunExecutor::count() {
   if (counted_runs_ == history.runs.size() || !loop.is_ok()) co_return;
   const Elapsed start = loop.now();

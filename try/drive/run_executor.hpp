@@ -16,6 +16,11 @@ class RunExecutor : private SourceContext {
 
   // Executes the run's schedule in a new process, and sets `run` to that new run.
   Task<> repeat(std::size_t& run, bool awaits_rows = false);
+  // Ends the reuse of processes, because the run's result may depend on the age of its process.
+  void distrust(const Run& run);
+  // Whether only a copy for the second process is missing, in a trial that can no longer pass. A repeat would
+  // cost two starts, and could not change the verdict.
+  [[nodiscard]] bool can_spare_copy(const Run& run) const;
   Task<> count();
   // Counting takes at most about a tenth of the time.
   [[nodiscard]] bool is_count_due() const { return loop.now() >= next_count_at_; }

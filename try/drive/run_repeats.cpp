@@ -1,9 +1,10 @@
 #include "try/drive/run_repeats.hpp"
 
+#include <ranges>
+
 #include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/end_state.hpp"
-#include "try/core/plan/equivalents.hpp"
 #include "try/core/plan/points.hpp"
 #include "try/core/plan/usual_steps.hpp"
 #include "try/verdict.hpp"
@@ -26,11 +27,37 @@ std::vector<Moment> path_to(const Moment& last, const Run& run) {
   return path;
 }
 
+// Whether new processes took the same steps in different orders, because they send several requests at once.
+bool has_varying_order(const History& history) {
+  using Steps = std::vector<std::pair<MomentKind, std::string>>;
+  std::map<Steps, Steps> first_orders;  // by the sorted steps
+  for (const Run& run : history.runs | std::views::take(history.fault_free_runs)) {
+    for (const Job& job : run.jobs) {
+      Steps steps;
+      for (const Moment& step : path_to({MomentKind::settled, job.number}, run))
+        steps.emplace_back(step.kind, sight_at(run, step).operation);
+      Steps sorted = steps;
+      std::ranges::sort(sorted);
+      if (first_orders.try_emplace(std::move(sorted), steps).first->second != steps) return true;
+    }
+  }
+  return false;
+}
+
+// The statements and commands of a job up to this event, in no order, and then the event's own.
+std::pair<std::set<std::string>, std::string> operations_to(const Moment& last, const Run& run) {
+  std::set<std::string> operations;
+  for (const Moment& step : path_to(last, run)) operations.insert(sight_at(run, step).operation);
+  operations.erase("");
+  return {operations, sight_at(run, last).operation};
+}
+
 bool went_as_usual(const History& history, const Run& run) {
   const Moment& moment = run.faults.front().moment;
   // A library's requests are numbered together with the application's.
   const auto is_like = [&](const Run& usual) {
-    return path_to(moment, run) == path_to(moment, usual) &&
+    return (path_to(moment, run) == path_to(moment, usual) ||
+            (has_varying_order(history) && operations_to(moment, run) == operations_to(moment, usual))) &&
            (moment.job > usual.jobs.size() ||
             sight_at(usual, moment).queue.is_of_library == sight_at(run, moment).queue.is_of_library);
   };
@@ -65,9 +92,10 @@ bool RunRepeats::may_reuse_for(const FaultSchedule& schedule) {
 
 Task<> RunRepeats::repeat_if_unusable(std::size_t& run) {
   co_await repeat_if_unready(run);
-  if (history.runs[run].is_reused && executor_.can_start && !went_as_usual(history, history.runs[run])) {
-    const Run& reused = history.runs[run];
-    if (reused.is_stuck && !reused.account) executor_.trusts_reuse = false;
+  const Run& reused = history.runs[run];
+  if (reused.is_reused && executor_.can_start && !went_as_usual(history, reused) &&
+      !executor_.can_spare_copy(reused)) {
+    if (reused.is_stuck && !reused.account) executor_.distrust(reused);
     co_await executor_.repeat(run);
     co_await repeat_if_unready(run);
     doubt_replaced_run(reused, history.runs[run]);
