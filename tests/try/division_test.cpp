@@ -48,6 +48,11 @@ Task<bool> uses_another_path(ScriptedTrial& trial, Job& job, Form form) {
   co_return status == 200 || status == 402;
 }
 
+Task<bool> mails_twice(ScriptedTrial& trial, Job& job, Form form) {
+  trial.history.traits.certain_losses["mail"] = {PlainDamage::Kind::repeated, 2, "a mail was repeated"};
+  return correct(trial, job, form);
+}
+
 void configure(ScriptedTrial& trial) { trial.history.traits.further.sends_older_event = true; }
 
 // There is one shard for each script. Each goes through its file.
@@ -87,6 +92,12 @@ TEST_CASE("merged shards give the result of the whole trial", "[division][slow]"
     for (const std::size_t shards : {1U, 2U, 5U})
       CHECK(lines_of(merged(std::vector(shards, script))) == whole);
   }
+}
+
+TEST_CASE("merged shards keep the kind and the payment of a damage without a fault", "[division][slow]") {
+  const TrialRow story = merged({mails_twice, mails_twice}).without_fault;
+  CHECK(story.outcome == Outcome::twice);
+  CHECK(std::ranges::equal(story.broken_jobs, std::array{2U}));
 }
 
 TEST_CASE("shards whose fault-free runs differ do not pass", "[division][slow]") {

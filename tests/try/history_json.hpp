@@ -93,7 +93,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     sequence_length, sums_sequence, runs_again, has_long_outage, commits_on_timer, renames_duplicates,
     gets_sigterm, sends_stripe_event, has_period, adds_work, dates_sequence, dates_older_event, repeats_later,
     retry_window_s, known_retry_window_s)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlainDamage, kind, run, job, text)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlainDamage, kind, job, text)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Traits, further, sees_commits, shares_transactions, auto_ack, rows_come_late, replica_fails,
     charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,

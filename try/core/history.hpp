@@ -321,16 +321,19 @@ struct Baseline {
   std::shared_ptr<const Run> usual_run{};  // see run_with_usual_steps()
 };
 
-// What the runs revealed about the consumer. A relay is a background task that finishes work later.
 // What went wrong for a payment in a run without faults.
 struct PlainDamage {
-  enum class Kind : std::uint8_t { lost_by_early_work, repeated, lost };  // a story shows the first kind
+  // The story of several damages shows the one whose kind comes first here.
+  enum class Kind : std::uint8_t { lost_by_early_work, repeated, lost };
   Kind kind = Kind::lost;
-  std::size_t run = 0;
   std::uint32_t job = 1;  // its number
   std::string text{};
+
+  // A merge of shards takes the first damage that is not empty, and does not combine their members.
+  [[nodiscard]] bool empty() const { return text.empty(); }
 };
 
+// What the runs revealed about the consumer. A relay is a background task that finishes work later.
 struct Traits {
   FurtherFaults further;
   bool sees_commits = false, shares_transactions = false, auto_ack = false, rows_come_late = false;

@@ -310,21 +310,19 @@ class Runner {
   }
 
   // Returns whether the trial ends here.
-  Task<bool> judge_early_job() {
-    const Job* const job = loop_.is_ok() && !options_.probes ? job_before_commit(history_) : nullptr;
-    if (job == nullptr) co_return false;
-    co_await supervisor_.stores.update();
+  bool judge_early_job() {
+    const Job* const job = job_before_commit(history_);
+    if (job == nullptr) return false;
     const std::string loss = early_job_loss(options_, history_, *job);
     if (loss.empty()) {
       history_.traits.assumptions["job before commit"] = {
           "a job has done its work although it ran before its transaction committed", kEarlyJobFix};
-      co_return false;
+      return false;
     }
-    history_.traits.certain_losses["job"] = {PlainDamage::Kind::lost_by_early_work, job->run, job->number,
-                                             loss};
+    history_.traits.certain_losses["job"] = {PlainDamage::Kind::lost_by_early_work, job->number, loss};
     has_early_verdict_ = options_.share == nullptr;
     if (!has_early_verdict_) reject_consumer("even without a fault, " + loss);
-    co_return true;
+    return true;
   }
 
   Task<> run_baseline() {
@@ -344,8 +342,7 @@ class Runner {
     if (loop_.is_ok() && (run.is_stuck || run.exits > 0))
       reject_consumer("your consumer fails even without a fault: " + run.trouble + "." +
                       first_run_.hints_for(run, is_start_overdue_));
-    const bool has_lost_job = co_await judge_early_job();
-    if (has_lost_job) co_return;
+    if (loop_.is_ok() && !options_.probes && judge_early_job()) co_return;
     for (const auto& service : services_) reject_consumer(service->baseline_error());
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();

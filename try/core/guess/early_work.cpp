@@ -72,11 +72,11 @@ bool would_find_new_row(const std::string& query, const StorePlace& table, const
   static const std::regex lookup(R"( where \(?(?:[\w"`]+\.)*["`]?(\w+)["`]? ?= ?\?\)?( limit \?)?;? ?$)",
                                  std::regex::icase);
   std::smatch condition;
-  if (!std::regex_search(query, condition, lookup) || !writes_to({Request::Kind::write, query}, table))
+  if (!std::regex_search(query, condition, lookup) || !writes_to({Request::Kind::write, query}, table) ||
+      boost::icontains(condition.prefix().str(), " where "))
     return false;
-  const auto has_id = [column = condition.str(1)](const RowValues::Cell& cell) {
-    return boost::iequals(cell.first, column) &&
-           (cell.second.contains("{id}") || cell.second.contains("{number}"));
+  const auto has_id = [&job, column = condition.str(1)](const RowValues::Cell& cell) {
+    return boost::iequals(cell.first, column) && cell.second.contains(std::to_string(job.id));
   };
   return std::ranges::any_of(run.stores.rows, [&](const RowChange& row) {
     return row.place == table && row.owner == job.id && row.before.empty() &&

@@ -155,12 +155,12 @@ std::map<std::string, PlainDamage> damage_without_fault(const History& history) 
       const std::uint32_t copies = most_copies(job, operation);
       if (copies > 1 && history.traits.charges_name_jobs && is_payment_operation(operation) &&
           !is_left_to_contract(history, operation))
-        damage.try_emplace(operation, PlainDamage::Kind::repeated, job.run, job.number,
+        damage.try_emplace(operation, PlainDamage::Kind::repeated, job.number,
                            job.name() + " was " + charge_verb(history, operation) + " " + times_text(copies));
     }
     if (job.uncommitted_messages > 0)
       damage.try_emplace(
-          "message", PlainDamage::Kind::lost, job.run, job.number,
+          "message", PlainDamage::Kind::lost, job.number,
           "a message for " + job.name() +
               " is lost: your consumer published it in an AMQP transaction that it never committed");
   }
@@ -172,7 +172,7 @@ TrialRow story_without_fault(const History& history) {
   const std::map<std::string, PlainDamage> damage = damage_without_fault(history);
   if (damage.empty()) return row;
   const PlainDamage shown = std::ranges::min(damage | std::views::values, {}, &PlainDamage::kind);
-  const Run& run = history.runs.at(shown.run);
+  const Run& run = history.fault_free();
   row.outcome = shown.kind == PlainDamage::Kind::repeated ? Outcome::twice : Outcome::lost;
   row.broken_jobs = {shown.job};
   row.story = run.story;

@@ -1,5 +1,6 @@
 #include "try/core/plan/equivalents.hpp"
 
+#include "try/core/compare/runs.hpp"
 #include "try/core/plan/pauses.hpp"
 
 namespace ackboard::trial {

@@ -56,7 +56,7 @@ class FifoWindow : private TrialContext {
                                                 "kind of message to that ID."};
     } else {
       traits.certain_losses["message:" + name] = {
-          PlainDamage::Kind::lost, job.run, job.number,
+          PlainDamage::Kind::lost, job.number,
           "a message to " + name + " is lost, because another payment has used its MessageDeduplicationId"};
     }
     return false;

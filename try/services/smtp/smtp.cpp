@@ -155,7 +155,7 @@ class MailSink : public Service, private ServiceContext {
     const std::string table = table_read_before_commit(history, job);
     if (!table.empty())
       traits.certain_losses["mail"] = {
-          PlainDamage::Kind::lost_by_early_work, job.run, job.number,
+          PlainDamage::Kind::lost_by_early_work, job.number,
           "another connection read " + table + " before the row of " + job.name() +
               " was committed, and no mail followed (if your consumer sends its mail "
               "elsewhere, make it read SMTP_HOST and SMTP_PORT)"};
@@ -173,7 +173,7 @@ class MailSink : public Service, private ServiceContext {
     for (const auto& [content, copies] : first_mails_) {
       if (copies.count > (is_even || copies.are_named ? copies.jobs.size() : jobs.size()))
         traits.certain_losses["mail"] = {
-            PlainDamage::Kind::repeated, busiest.run, busiest.number,
+            PlainDamage::Kind::repeated, busiest.number,
             "your consumer sent the same mail more than once for one payment (" + copies.fields +
                 "; if that is right, list \"mail\" in the effects of your contract)"};
     }
