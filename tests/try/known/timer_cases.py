@@ -1,14 +1,18 @@
 """Known consumers that keep running and have their own scheduler."""
+import time
+
 from known.cases import FAIL, NO_PASS, PASS, QUESTION, Case, pair
 
 TWIN, SECOND_RUN = "twin before the SQLite write of job 1", "second run after the exit of job 1"
 TWO_INSTANCES = ("twice", "Each instance of your consumer has its own timer")
 EVERY_TICK = ("twice", "still due in later ticks, and a second instance adds its own")
+# It is about noon in this zone. Midnight between --setup and a tick would leave nothing that is due "today".
+NOON = f"TZ=NOON{time.gmtime().tm_hour - 12}"
 
 
 def daily(timer, job, fault, *options):
     return (*options, *(("--fault", fault) if fault else ()), "--jobs", "1", "--cron", "--every", "1d",
-            "--setup", "python3 timers.py {id}", "--", "python3", "timers.py", timer, job)
+            "--env", NOON, "--setup", NOON + " python3 timers.py {id}", "--", "python3", "timers.py", timer, job)
 
 
 def interval(*options):
