@@ -28,13 +28,16 @@ Task<bool> misses_point_once(ScriptedTrial& trial, Job& job, Form form) {
   co_return true;
 }
 
-// An old process queries after its charge instead of before it. With `IsByChance`, a new one can do that too.
+// Any process may swap the first two steps. An old one also commits after its charge instead of before it.
+// With `IsByChance`, a new one can do that too.
 template <bool IsByChance>
 Task<bool> reorders_steps(ScriptedTrial& trial, Job& job, Form form) {
-  const bool is_late = trial.recorder.run_of(job).is_reused || (IsByChance && job.number == 2);
-  if (!is_late) co_await trial.reach(MomentKind::queried, job);
+  const bool swaps = job.number == 2, is_late = trial.recorder.run_of(job).is_reused || (IsByChance && swaps);
+  co_await trial.reach(swaps ? MomentKind::committing : MomentKind::queried, job);
+  co_await trial.reach(swaps ? MomentKind::queried : MomentKind::committing, job);
+  if (!is_late) co_await trial.reach(MomentKind::committed, job);
   const bool is_done = co_await correct(trial, job, form);
-  if (is_late) co_await trial.reach(MomentKind::queried, job);
+  if (is_late) co_await trial.reach(MomentKind::committed, job);
   co_return is_done;
 }
 
@@ -78,7 +81,7 @@ TEST_CASE("stages: a correct consumer passes the same faults in fewer processes"
   CHECK(std::ranges::any_of(kept.history.runs, &Run::is_reused));
 }
 
-TEST_CASE("stages: another order of steps needs a new process only if new processes have one order") {
+TEST_CASE("stages: another order of steps needs a new process unless new processes vary there too") {
   const auto runs_of_cut = [](ScriptedTrial::Script script) {
     ScriptedTrial trial(script);
     trial.keeps_process = true;

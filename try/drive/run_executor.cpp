@@ -1,5 +1,7 @@
 #include "try/drive/run_executor.hpp"
 
+#include "try/core/judge/checker.hpp"
+
 namespace ackboard::trial {
 
 Task<> RunExecutor::repeat(std::size_t& run, bool awaits_rows) {
@@ -9,13 +11,13 @@ Task<> RunExecutor::repeat(std::size_t& run, bool awaits_rows) {
   if (loop.is_ok()) run = history.runs.back().index;
 }
 
-// A failure shortens the waits, so a retry can then come too late in any process.
 void RunExecutor::distrust(const Run& run) {
   if (!waiter.skipper.has_verdict || run.end != RunEnd::retry_deadline) trusts_reuse = false;
 }
 
 bool RunExecutor::can_spare_copy(const Run& run) const {
-  return waiter.skipper.has_verdict && run.has_lost_replica && run.hits == run.faults.size() && !run.is_stuck;
+  return waiter.skipper.has_verdict && run.has_lost_replica && run.hits == run.faults.size() &&
+         !run.is_stuck && gap_of(options, history, run).empty();
 }
 
 Task<> RunExecutor::count() {

@@ -16,10 +16,11 @@ class RunExecutor : private SourceContext {
 
   // Executes the run's schedule in a new process, and sets `run` to that new run.
   Task<> repeat(std::size_t& run, bool awaits_rows = false);
-  // Ends the reuse of processes, because the run's result may depend on the age of its process.
+  // Ends the reuse of processes, because the run's result may depend on the age of its process. A late retry
+  // after a failure is no such result: the waits are then shorter, so it can be late in any process.
   void distrust(const Run& run);
-  // Whether only a copy for the second process is missing, in a trial that can no longer pass. A repeat would
-  // cost two starts, and could not change the verdict.
+  // Whether the run is inconclusive because its second process got no copy, in a trial that has already
+  // failed. A repeat would cost two starts. The run's effects must have been counted.
   [[nodiscard]] bool can_spare_copy(const Run& run) const;
   Task<> count();
   // Counting takes at most about a tenth of the time.

@@ -27,29 +27,40 @@ std::vector<Moment> path_to(const Moment& last, const Run& run) {
   return path;
 }
 
-// Whether new processes took the same steps in different orders, because they send several requests at once.
-bool has_varying_order(const History& history) {
-  using Steps = std::vector<std::pair<MomentKind, std::string>>;
-  std::map<Steps, Steps> first_orders;  // by the sorted steps
-  for (const Run& run : history.runs | std::views::take(history.fault_free_runs)) {
-    for (const Job& job : run.jobs) {
-      Steps steps;
-      for (const Moment& step : path_to({MomentKind::settled, job.number}, run))
-        steps.emplace_back(step.kind, sight_at(run, step).operation);
-      Steps sorted = steps;
-      std::ranges::sort(sorted);
-      if (first_orders.try_emplace(std::move(sorted), steps).first->second != steps) return true;
-    }
-  }
-  return false;
+using Steps = std::vector<std::pair<MomentKind, std::string>>;
+
+Steps steps_to(const Moment& last, const Run& run) {
+  Steps steps;
+  for (const Moment& step : path_to(last, run)) steps.emplace_back(step.kind, sight_at(run, step).operation);
+  return steps;
 }
 
-// The statements and commands of a job up to this event, in no order, and then the event's own.
-std::pair<std::set<std::string>, std::string> operations_to(const Moment& last, const Run& run) {
-  std::set<std::string> operations;
-  for (const Moment& step : path_to(last, run)) operations.insert(sight_at(run, step).operation);
-  operations.erase("");
-  return {operations, sight_at(run, last).operation};
+// A consumer that sends several requests at once takes those steps in any order, in a new process too. The
+// runs without faults show where that happens. Returns whether the two ways to the event differ only there.
+bool differs_by_chance(const History& history, const Moment& moment, const Run& run, const Run& usual) {
+  const auto all_steps = [&](const Run& of, std::uint32_t job) {
+    return steps_to({moment.kind, job, 0}, of);
+  };
+  const Steps whole = all_steps(usual, moment.job);
+  std::ptrdiff_t first = std::ssize(whole), end = 0;
+  for (const Run& plain : history.runs | std::views::take(history.fault_free_runs)) {
+    for (const Job& job : plain.jobs) {
+      const Steps other = all_steps(plain, job.number);
+      if (other == whole || !std::ranges::is_permutation(other, whole)) continue;
+      first = std::min(first, std::ranges::mismatch(whole, other).in1 - whole.begin());
+      end = std::max(end, whole.rend() - std::mismatch(whole.rbegin(), whole.rend(), other.rbegin()).first);
+    }
+  }
+  const auto fixed_steps = [&](const Run& of) {
+    Steps steps = steps_to(moment, of);
+    if (std::ssize(steps) >= end) {
+      std::sort(steps.begin() + first, steps.begin() + end);
+    } else if (std::ssize(steps) > first) {
+      steps.erase(steps.begin() + first, steps.end());
+    }
+    return std::pair(steps, sight_at(of, moment).operation);
+  };
+  return first < end && fixed_steps(run) == fixed_steps(usual);
 }
 
 bool went_as_usual(const History& history, const Run& run) {
@@ -57,7 +68,7 @@ bool went_as_usual(const History& history, const Run& run) {
   // A library's requests are numbered together with the application's.
   const auto is_like = [&](const Run& usual) {
     return (path_to(moment, run) == path_to(moment, usual) ||
-            (has_varying_order(history) && operations_to(moment, run) == operations_to(moment, usual))) &&
+            differs_by_chance(history, moment, run, usual)) &&
            (moment.job > usual.jobs.size() ||
             sight_at(usual, moment).queue.is_of_library == sight_at(run, moment).queue.is_of_library);
   };
@@ -93,6 +104,7 @@ bool RunRepeats::may_reuse_for(const FaultSchedule& schedule) {
 Task<> RunRepeats::repeat_if_unusable(std::size_t& run) {
   co_await repeat_if_unready(run);
   const Run& reused = history.runs[run];
+  if (reused.is_reused && reused.has_lost_replica) co_await executor_.count();
   if (reused.is_reused && executor_.can_start && !went_as_usual(history, reused) &&
       !executor_.can_spare_copy(reused)) {
     if (reused.is_stuck && !reused.account) executor_.distrust(reused);
