@@ -51,6 +51,16 @@ bool differs_by_chance(const History& history, const Moment& moment, const Run& 
       end = std::max(end, whole.rend() - std::mismatch(whole.rbegin(), whole.rend(), other.rbegin()).first);
     }
   }
+  if (first >= end) return false;
+  // A few runs do not show every order. A neighboring step may move too if it has the text of one that moved,
+  // or no text of its own, like a commit.
+  const Steps moved(whole.begin() + first, whole.begin() + end);
+  const auto may_move = [&](std::ptrdiff_t index) {
+    const std::string& operation = whole.begin()[index].second;
+    return operation.empty() || std::ranges::contains(moved, operation, &Steps::value_type::second);
+  };
+  while (first > 0 && may_move(first - 1)) --first;
+  while (end < std::ssize(whole) && may_move(end)) ++end;
   const auto fixed_steps = [&](const Run& of) {
     Steps steps = steps_to(moment, of);
     if (std::ssize(steps) >= end) {
@@ -60,7 +70,7 @@ bool differs_by_chance(const History& history, const Moment& moment, const Run& 
     }
     return std::pair(steps, sight_at(of, moment).operation);
   };
-  return first < end && fixed_steps(run) == fixed_steps(usual);
+  return fixed_steps(run) == fixed_steps(usual);
 }
 
 bool went_as_usual(const History& history, const Run& run) {
