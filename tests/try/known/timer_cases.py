@@ -7,7 +7,7 @@ TWIN, SECOND_RUN = "twin before the SQLite write of job 1", "second run after th
 TWO_INSTANCES = ("twice", "Each instance of your consumer has its own timer")
 EVERY_TICK = ("twice", "still due in later ticks, and a second instance adds its own")
 # It is about noon in this zone. Midnight between --setup and a tick would leave nothing that is due "today".
-NOON = f"TZ=NOON{time.gmtime().tm_hour - 12}"
+NOON = f"TZ=Etc/GMT{time.gmtime().tm_hour - 12:+d}"
 
 
 def daily(timer, job, fault, *options):
