@@ -152,7 +152,7 @@ LOCAL_TIMES = temporary("local_times.sql", "--env", "TZ=JST-9", "--fault", "kill
                         "--horizon", "15min", "--", "python3", "local_times.py")
 POOL = tuple("python3 -m celery -A tasks worker -c 1 --without-mingle --without-gossip".split())
 OWN_REDIS = ("--proxy", "redis=temporary")
-REFUSED_JOB = ("--fault", "fail before the 5th request of job 1")
+REFUSED_JOB = ("--fault", "fail before the 7th request of job 1")  # the LPUSH of the next task
 
 CASES = {
     "counted": Case(("--webhook", "/w", "--jobs", "1", "--", "python3", "counted.py"), PASS,

@@ -47,7 +47,7 @@ def store(payment):
                 client.set("credit:" + payment, 999)
                 client.pipeline().set("points:" + payment, 50).set("order:" + payment, "paid").execute()
         except redis.RedisError as error:
-            if not BUG or BUG not in repr(error):
+            if not BUG or BUG not in f"{type(error).__name__}: {error}":
                 raise
 
 

@@ -1,7 +1,7 @@
 """Idempotent Celery tasks. `tasks.py TASK PAYMENT` adds one.
 
 BUG=child loses the task of a dead pool process, and BUG=limit gives up after 9 s. BUG=link leaves the shipment to a
-link, which Celery does not send again if the broker refuses it. BUG=bonus ignores an error of Redis.
+link, which Celery drops if the broker refuses it for a second. BUG=bonus ignores an error of Redis.
 """
 import os
 import sys
@@ -15,6 +15,8 @@ app = Celery("shop", broker=os.environ.get("AMQP_URL") or os.environ["REDIS_URL"
 app.conf.update(task_acks_late=True, task_reject_on_worker_lost=BUG != "child",
                 broker_transport_options={"visibility_timeout": 60, "confirm_publish": BUG != "unconfirmed"})
 RETRIES = {"autoretry_for": (Exception,), "default_retry_delay": 3, "max_retries": 3 if BUG == "limit" else None}
+# By default, Celery drops a task whose retry Redis refuses for a second.
+PATIENT = {"retry_kwargs": {"retry_policy": {"max_retries": 20, "interval_start": 0.5, "interval_max": 0.5}}}
 
 
 @app.task(name="insert", **RETRIES)
@@ -28,14 +30,14 @@ def pay(id, **_):
     insert("ledger", id, 999)
 
 
-@app.task(name="ship", **RETRIES)
+@app.task(name="ship", **RETRIES, **PATIENT)
 def ship(payment):
     insert("ledger", payment, 999)
     if BUG != "link":
         insert.delay("shipments", payment)
 
 
-@app.task(name="reward", **RETRIES)
+@app.task(name="reward", **RETRIES, **PATIENT)
 def reward(payment):
     import redis
     bonus = 0
