@@ -33,12 +33,16 @@ std::optional<UndoneChange> undone_change(const History& history, const Job& job
 
 void restate_undone_changes(const History& history, const Run& run, Differences& differences) {
   using Kind = Difference::Kind;
+  std::map<std::pair<JobId, StorePlace>, std::optional<UndoneChange>>
+      found;  // a table can have many differences
   for (Difference& each : differences) {
     const auto job =
         std::ranges::find_if(run.jobs, [&](const Job& one) { return each.owners == Owners{one.id}; });
     if ((each.kind != Kind::repeated && each.kind != Kind::extra) || job == run.jobs.end() || !run.owes(*job))
       continue;
-    if (const std::optional<UndoneChange> undone = undone_change(history, *job, each.place))
+    const auto [known, is_new] = found.try_emplace({job->id, each.place});
+    if (is_new) known->second = undone_change(history, *job, each.place);
+    if (const std::optional<UndoneChange>& undone = known->second)
       each = {Kind::different, each.place, undone->column, "by 0 instead of " + number_text(undone->usual), 1,
               each.owners};
   }

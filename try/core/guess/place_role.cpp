@@ -27,8 +27,9 @@ PlaceRole role_in(const History& history, const CompareRule& rule, const StorePl
 }
 
 bool holds_money(const History& history, const StorePlace& place, const std::string& column) {
+  std::set<std::string_view> seen;  // a column's role is slow to find, and the same in each row
   const auto is_amount = [&](const auto& cell) {
-    return cell.first.find('.') == std::string::npos &&
+    return seen.insert(cell.first).second && cell.first.find('.') == std::string::npos &&
            role_of_column(place, cell.first) == ColumnRole::amount;
   };
   const auto has_amount = [&](const RowChange& row) {

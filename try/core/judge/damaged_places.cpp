@@ -114,15 +114,32 @@ std::size_t effects_sent_to(const History& history, const Job& job, const std::s
   return count;
 }
 
-std::size_t rows_added_to(const Run& run, const Job& job, const Difference& difference) {
-  const std::size_t equals = difference.selector.find('=');
-  const std::string column = difference.selector.substr(0, equals);
-  return static_cast<std::size_t>(std::ranges::count_if(run.stores.rows, [&](const RowChange& row) {
-    return row.place == difference.place && row.owner == job.id && row.before.empty() &&
-           (equals == std::string::npos ||
-            (row.after.contains(column) && row.after.at(column) == difference.selector.substr(equals + 1)));
-  }));
-}
+// Counts the rows that a payment has added. Each of many rows can have a difference, so one pass over the
+// rows serves all selectors of a column.
+class AddedRows {
+ public:
+  explicit AddedRows(const Run& run) : run_(run) {}
+
+  std::size_t count(const Job& job, const Difference& difference) {
+    const std::size_t equals = difference.selector.find('=');
+    const bool selects = equals != std::string::npos;
+    const std::string column = selects ? difference.selector.substr(0, equals) : "";
+    const auto [counts, is_new] = counts_.try_emplace({difference.place, column});
+    if (is_new) {
+      for (const RowChange& row : run_.stores.rows) {
+        if (row.place == difference.place && row.before.empty() && (!selects || row.after.contains(column)))
+          ++counts->second[{row.owner, selects ? row.after.at(column) : ""}];
+      }
+    }
+    return counts->second[{job.id, selects ? difference.selector.substr(equals + 1) : ""}];
+  }
+
+ private:
+  using ByOwnerAndValue = std::map<std::pair<JobId, std::string>, std::size_t>;
+
+  const Run& run_;
+  std::map<std::pair<StorePlace, std::string>, ByOwnerAndValue> counts_;  // by table and column
+};
 
 // A relay may repeat a message even without faults, so the payment with the fewest effects counts.
 std::uint32_t usual_effects(const History& history, const std::function<std::size_t(const Job&)>& count) {
@@ -182,12 +199,13 @@ std::map<DamagedPlace, Extent> extents_of(const History& history, const Run& run
       add(place, usual_effects(history, count), each.count);
     }
   }
+  AddedRows usual_rows(history.fault_free());
   for (const Difference& each : differences) {
     for (const DamagedPlace& place : damaged_places(history, run, {}, {each})) {
       for (const Job& job : run.jobs) {
         if (each.owners == Owners{job.id}) payments[place].insert(job.number);
       }
-      const auto count = [&](const Job& job) { return rows_added_to(history.fault_free(), job, each); };
+      const auto count = [&](const Job& job) { return usual_rows.count(job, each); };
       add(place, usual_effects(history, count), each.times);
     }
   }

@@ -130,10 +130,13 @@ void add_sent_damage(const History& history, const Deviations& damaging, const J
 
 Differences store_differences(const History& history, const Run& run, const Deviations& damaging) {
   Differences differences;
+  std::map<std::pair<StorePlace, std::string>, bool> money;  // each of many rows can have a deviation
   for (const Deviation& each : damaging) {
     if (is_sent(each.place)) continue;
     Difference& difference = differences.emplace_back(difference_of(each));
-    difference.is_money = holds_money(history, each.place, each.column);
+    const auto [known, is_new] = money.try_emplace({each.place, each.column});
+    if (is_new) known->second = holds_money(history, each.place, each.column);
+    difference.is_money = known->second;
     if (difference.is_money && !hides_values(each.place, each.column))
       std::tie(difference.actual, difference.usual) = each.contrast.amounts();
     const double payments = payments_of(run).least;
