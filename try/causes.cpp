@@ -97,7 +97,8 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
                      "A charge is reversed although its payment is retried.",
                      "Do not refund or cancel a charge while its payment can still be redelivered. The retry "
                      "gets the original response for its key, so the payment looks paid."};
-  return seen.is_duplicate() ? diagnosis_of_duplicate(seen) : diagnosis_of_loss(seen);
+  return seen.is_duplicate() && !seen.shows(Clue::lasting_lock) ? diagnosis_of_duplicate(seen)
+                                                                : diagnosis_of_loss(seen);
 }
 
 }  // namespace

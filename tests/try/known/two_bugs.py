@@ -53,6 +53,16 @@ def two_grants(message):
             sql.execute("insert into credits values (%s, %s, %s, now())", [message["id"], kind, amount])
 
 
+def endless_lock(message):
+    """The lock has no expiry. A delivery that finds it leaves another key without one."""
+    store = queue()
+    if not store.set("lock:" + message["id"], "held", nx=True):
+        store.set("activity:" + message["id"], "busy")
+        raise BlockingIOError
+    store.set("ledger:" + message["id"], 999)
+    store.delete("lock:" + message["id"])
+
+
 def early_job(message):
     """The job is enqueued inside the transaction that creates its row."""
     with postgres(autocommit=False) as db:

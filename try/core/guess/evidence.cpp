@@ -68,7 +68,7 @@ class EvidenceFinder {
     if (has_other_message(differences)) row_.clues[Clue::other_message];
     if (job_.seen_of_copy.contains(MomentKind::acknowledged)) row_.clues[Clue::copy_accepted];
     if (row_.harms.contains(Harm::duplicate_mail)) inspect_repeated_mail(history_, job_, row_, lines_);
-    if (row_.outcome == Outcome::twice) return find_guards();
+    if (row_.outcome == Outcome::twice && !is_only_blocked(differences)) return find_guards();
     if (run_.reused_key) find_shared_key();
     if (row_.harms.contains(Harm::unpaid_effect)) inspect_decline(differences);
     if (row_.harms.contains(Harm::unpaid_effect) || row_.clues.contains(Clue::other_message) ||
@@ -498,12 +498,26 @@ class EvidenceFinder {
     return places;
   }
 
-  // What an unfinished payment has left, apart from logs. An outbox and a deduplication record come first.
+  // A lock that blocks the payment for good is an extra row, although nothing was repeated.
+  [[nodiscard]] bool is_only_blocked(const Differences& differences) const {
+    const auto is_lock = [this](const RowChange& row) {
+      return row.owner == job_.id && !row.after.empty() && clue_in(row) == Clue::lasting_lock;
+    };
+    const auto is_repeat = [this](const Difference& each) {
+      return each.kind == Difference::Kind::repeated && usual_.contains(each.place);
+    };
+    return !row_.harms.contains(Harm::duplicate_charge) && !row_.harms.contains(Harm::duplicate_mail) &&
+           std::ranges::none_of(differences, is_repeat) && std::ranges::any_of(run_.stores.rows, is_lock);
+  }
+
+  // What an unfinished payment has left, apart from logs. A lock, an outbox and a deduplication record come
+  // first.
   void find_leftovers() {
     std::multimap<int, const RowChange*> rows;
     for (const RowChange& row : run_.stores.rows) {
       if (row.owner == job_.id && !row.after.empty())
-        rows.emplace(has_word(row.place.name, " outbox ")                                 ? 0
+        rows.emplace(names_lock(row.place.name) && clue_in(row) == Clue::lasting_lock     ? -1
+                     : has_word(row.place.name, " outbox ")                               ? 0
                      : names_queue(row.place.name)                                        ? 1
                      : role_in(history_, CompareRule(), row.place) == PlaceRole::business ? 3
                                                                                           : 2,
