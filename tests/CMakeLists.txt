@@ -177,7 +177,7 @@ if(ackboard_has_try)
   ackboard_script_test("try finds a stock that changes on a timer, in each store" long try/generated_trials.py
                        $<TARGET_FILE:ackboard> --plain --no-contract 140 1524 7372)
   ackboard_script_test("try judges a sample of known consumers" extended-try try/known_trials.py $<TARGET_FILE:ackboard>
-                       endless_lock wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug
+                       "endless_lock*" wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug
                        retry_limit retry_limit:bug local_times:no_rescue own_retry_swept:bug own_retry_timer
                        two_tables:bug two_listeners two_listeners:bug monthly:today one_second_listed:bug
                        broken_print_runs "broken_csv*" broken_counter_file correct_receipt_file broken_flush_all

@@ -19,8 +19,8 @@ class RunExecutor : private SourceContext {
   // Ends the reuse of processes, because the run's result may depend on the age of its process. A late retry
   // after a failure is no such result: the waits are then shorter, so it can be late in any process.
   void distrust(const Run& run);
-  // Whether the run is inconclusive because its second process got no copy, in a trial that has already
-  // failed. A repeat would cost two starts. The run's effects must have been counted.
+  // Whether the run's second process got no copy, in a trial that has already failed. That alone is not worth
+  // the two starts of a repeat. The run's effects must have been counted.
   [[nodiscard]] bool can_spare_copy(const Run& run) const;
   Task<> count();
   // Counting takes at most about a tenth of the time.

@@ -36,7 +36,8 @@ Steps steps_to(const Moment& last, const Run& run) {
 }
 
 // A consumer that sends several requests at once takes those steps in any order, in a new process too. The
-// runs without faults show where that happens. Returns whether the two ways to the event differ only there.
+// runs without faults show a window from the first such step to the last. Returns whether the two ways to the
+// event differ only in the order within that window.
 bool differs_by_chance(const History& history, const Moment& moment, const Run& run, const Run& usual) {
   const auto all_steps = [&](const Run& of, std::uint32_t job) {
     return steps_to({moment.kind, job, 0}, of);
@@ -61,13 +62,15 @@ bool differs_by_chance(const History& history, const Moment& moment, const Run& 
   };
   while (first > 0 && may_move(first - 1)) --first;
   while (end < std::ssize(whole) && may_move(end)) ++end;
+  const std::multiset window(whole.begin() + first, whole.begin() + end);
   const auto fixed_steps = [&](const Run& of) {
     Steps steps = steps_to(moment, of);
-    if (std::ssize(steps) >= end) {
-      std::sort(steps.begin() + first, steps.begin() + end);
-    } else if (std::ssize(steps) > first) {
-      steps.erase(steps.begin() + first, steps.end());
-    }
+    const auto from = steps.begin() + std::min(first, std::ssize(steps)),
+               to = steps.begin() + std::min(end, std::ssize(steps));
+    std::sort(from, to);
+    // At an event within the window, some of its steps have not come yet.
+    if (std::ssize(steps) < end && std::includes(window.begin(), window.end(), from, to))
+      steps.erase(from, to);
     return std::pair(steps, sight_at(of, moment).operation);
   };
   return fixed_steps(run) == fixed_steps(usual);

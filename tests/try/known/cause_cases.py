@@ -19,6 +19,8 @@ def withdrawal(*options):
 
 
 PLAIN_HOOK = ("--webhook", "/", "--payload", '{"id": "{id}"}')
+ENDLESS_LOCK = (*PLAIN_HOOK, "--jobs", "1", "--horizon", "5min", "--proxy", "redis=temporary", "--compare", "*:*",
+                "--fault", "kill after the request of job 1", "--", "python3", "two_bugs.py", "endless_lock")
 
 
 def mailing_hook(handler):
@@ -37,10 +39,8 @@ CASES = {
                              r"payment 1 never written to credits\[kind=exports\]",
                              r"credits\[kind=exports\]: new rows: 0 instead of 1"),
                        fails_fast=False),
-    "endless_lock": Case((*PLAIN_HOOK, "--jobs", "1", "--horizon", "5min", "--proxy", "redis=temporary",
-                          "--compare", "ledger:*,lock:*,activity:*", "--fault", "kill after the request of job 1",
-                          "--", "python3", "two_bugs.py", "endless_lock"), FAIL,
-                         says=(r"Cause: The key lock:\* has no expiry",)),
+    "endless_lock": Case(ENDLESS_LOCK, FAIL, says=(r"Cause: The key lock:\* has no expiry",)),
+    "endless_lock:repeats": Case(ENDLESS_LOCK, FAIL, says=("Cause: [^.]*idempotency key",)),
     "job_before_commit": Case(temporary("two_bugs.sql", "--webhook", "/", "--payload", '{"id": "{id}"}', "--smtp",
                                         "--proxy", "redis=temporary", "--worker", "python3 two_bugs.py worker",
                                         "--", "python3", "two_bugs.py", "early_job"), FAIL,
@@ -55,7 +55,7 @@ CASES = {
                                                     "--worker", "python3 two_bugs.py worker " + mode,
                                                     "--", "python3", "two_bugs.py", "early_job"), QUESTION,
                                           says=("job before commit",))
-       for mode in ("counts", "renewals", "notes")},
+       for mode in ("counts", "joins", "renewals", "notes")},
     "thread_before_commit": Case(mailing_hook("early_thread"), FAIL,
                                  says=("even without a fault, another connection read subscriptions before",
                                        r"insert into subscriptions.*select \? from subscriptions.*database commits")),

@@ -8,6 +8,7 @@ import threading
 import time
 from contextlib import closing, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from urllib.request import urlopen
 
 mailed = set()
 
@@ -56,6 +57,8 @@ def two_grants(message):
 def endless_lock(message):
     """The lock has no expiry. A delivery that finds it leaves another key without one."""
     store = queue()
+    if os.environ.get("BUG") == "repeats":
+        urlopen(os.environ["PAYMENTS_URL"] + "/v1/charges", f"amount=999&description={message['id']}".encode()).close()
     if not store.set("lock:" + message["id"], "held", nx=True):
         store.set("activity:" + message["id"], "busy")
         raise BlockingIOError
@@ -135,6 +138,10 @@ def worker():
         elif sys.argv[2:] == ["counts"]:  # needs no row of its own
             with postgres() as db:
                 db.cursor().execute("select count(*) from subscriptions where id <> %s", [subscription])
+        elif sys.argv[2:] == ["joins"]:  # rightly finds no row, also after the commit
+            with postgres() as db:
+                db.cursor().execute("select 1 from subscriptions s join subscriptions r on r.renews = s.id "
+                                    "where r.id = %s", [subscription])
         elif sys.argv[2:] == ["renewals"]:  # rightly finds no row, also after the commit
             with postgres() as db:
                 db.cursor().execute("select 1 from subscriptions where renews = %s", [subscription])

@@ -33,8 +33,8 @@ std::optional<UndoneChange> undone_change(const History& history, const Job& job
 
 void restate_undone_changes(const History& history, const Run& run, Differences& differences) {
   using Kind = Difference::Kind;
-  std::map<std::pair<JobId, StorePlace>, std::optional<UndoneChange>>
-      found;  // a table can have many differences
+  // A table can have many differences.
+  std::map<std::pair<JobId, StorePlace>, std::optional<UndoneChange>> found;
   for (Difference& each : differences) {
     const auto job =
         std::ranges::find_if(run.jobs, [&](const Job& one) { return each.owners == Owners{one.id}; });

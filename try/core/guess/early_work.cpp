@@ -66,21 +66,26 @@ std::string table_of_missed_write(const History& history, const Job& job) {
   return "";
 }
 
-// Whether the query's only condition compares the payment's ID with a column in which the payment's new row
-// has that ID. Any other query may rightly find nothing.
-bool would_find_new_row(const std::string& query, const StorePlace& table, const Run& run, const Job& job) {
-  static const std::regex lookup(R"( where \(?(?:[\w"`]+\.)*["`]?(\w+)["`]? ?= ?\?\)?( limit \?)?;? ?$)",
-                                 std::regex::icase);
+// Whether the query reads only this table, and its only condition is on the key of the payment's new row, or
+// on a column in which that row has the payment's ID. Any other query may rightly find nothing.
+bool would_find_new_row(const History& history, const std::string& query, const StorePlace& table,
+                        const Job& job) {
+  static const std::regex lookup(
+      R"( from [\w".`]+(?: (?:as )?[\w"`]+)? where \(?(?:[\w"`]+\.)*["`]?(\w+)["`]? ?= ?\?\)?( limit \?)?;? ?$)",
+      std::regex::icase);
   std::smatch condition;
   if (!std::regex_search(query, condition, lookup) || !writes_to({Request::Kind::write, query}, table) ||
-      boost::icontains(condition.prefix().str(), " where "))
+      boost::icontains(condition.prefix().str(), " from "))
     return false;
-  const auto has_id = [&job, column = condition.str(1)](const RowValues::Cell& cell) {
-    return boost::iequals(cell.first, column) && cell.second.contains(std::to_string(job.id));
+  const std::string column = condition.str(1);
+  const std::vector<std::string>& key = info_at(history, table).key;
+  const bool is_key = key.size() == 1 && boost::iequals(key.front(), column);
+  const auto identifies = [&](const RowValues::Cell& cell) {
+    return boost::iequals(cell.first, column) && (is_key || cell.second.contains(std::to_string(job.id)));
   };
-  return std::ranges::any_of(run.stores.rows, [&](const RowChange& row) {
+  return std::ranges::any_of(history.fault_free().stores.rows, [&](const RowChange& row) {
     return row.place == table && row.owner == job.id && row.before.empty() &&
-           std::ranges::any_of(row.after, has_id);
+           std::ranges::any_of(row.after, identifies);
   });
 }
 
@@ -104,7 +109,7 @@ std::string table_of_missed_read(const History& history, const Job& job) {
     };
     const auto reads = [&, &table = place](const Sight& each) {
       return is_work(each) && each.kind == MomentKind::queried &&
-             would_find_new_row(each.operation, table, history.fault_free(), job);
+             would_find_new_row(history, each.operation, table, job);
     };
     if (!info.is_key_value && std::ranges::any_of(open, inserts) && std::ranges::any_of(open, reads))
       return place.name;

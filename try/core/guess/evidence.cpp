@@ -68,7 +68,7 @@ class EvidenceFinder {
     if (has_other_message(differences)) row_.clues[Clue::other_message];
     if (job_.seen_of_copy.contains(MomentKind::acknowledged)) row_.clues[Clue::copy_accepted];
     if (row_.harms.contains(Harm::duplicate_mail)) inspect_repeated_mail(history_, job_, row_, lines_);
-    if (row_.outcome == Outcome::twice && !is_only_blocked(differences)) return find_guards();
+    if (row_.outcome == Outcome::twice && !is_only_blocked()) return find_guards();
     if (run_.reused_key) find_shared_key();
     if (row_.harms.contains(Harm::unpaid_effect)) inspect_decline(differences);
     if (row_.harms.contains(Harm::unpaid_effect) || row_.clues.contains(Clue::other_message) ||
@@ -499,15 +499,17 @@ class EvidenceFinder {
   }
 
   // A lock that blocks the payment for good is an extra row, although nothing was repeated.
-  [[nodiscard]] bool is_only_blocked(const Differences& differences) const {
-    const auto is_lock = [this](const RowChange& row) {
-      return row.owner == job_.id && !row.after.empty() && clue_in(row) == Clue::lasting_lock;
+  [[nodiscard]] bool is_only_blocked() const {
+    const auto is_at_lock = [this](const DamagedPlace& damage) {
+      return std::ranges::any_of(run_.stores.rows, [&](const RowChange& row) {
+        return row.owner == job_.id && !row.after.empty() && damage.place.starts_with(row.place.name) &&
+               clue_in(row) == Clue::lasting_lock;
+      });
     };
-    const auto is_repeat = [this](const Difference& each) {
-      return each.kind == Difference::Kind::repeated && usual_.contains(each.place);
-    };
-    return !row_.harms.contains(Harm::duplicate_charge) && !row_.harms.contains(Harm::duplicate_mail) &&
-           std::ranges::none_of(differences, is_repeat) && std::ranges::any_of(run_.stores.rows, is_lock);
+    return run_.is_stuck && std::ranges::any_of(row_.damage, is_at_lock) &&
+           std::ranges::all_of(row_.damage, [&](const DamagedPlace& each) {
+             return each.kind != "duplicate" || is_at_lock(each);
+           });
   }
 
   // What an unfinished payment has left, apart from logs. A lock, an outbox and a deduplication record come
