@@ -40,7 +40,7 @@ CASES = {
                              r"credits\[kind=exports\]: new rows: 0 instead of 1"),
                        fails_fast=False),
     "endless_lock": Case(ENDLESS_LOCK, FAIL, says=(r"Cause: The key lock:\* has no expiry",)),
-    "endless_lock:repeats": Case(ENDLESS_LOCK, FAIL, says=("Cause: [^.]*idempotency key",)),
+    "endless_lock:repeats": Case(ENDLESS_LOCK, FAIL, says=("Cause: The provider cannot recognize a repeat",)),
     "job_before_commit": Case(temporary("two_bugs.sql", "--webhook", "/", "--payload", '{"id": "{id}"}', "--smtp",
                                         "--proxy", "redis=temporary", "--worker", "python3 two_bugs.py worker",
                                         "--", "python3", "two_bugs.py", "early_job"), FAIL,
