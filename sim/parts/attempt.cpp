@@ -30,11 +30,9 @@ ACKBOARD_INLINE void Attempt::start(DeliveryId id) {
   is_in(AttemptPhase::idle);
   DeliveryRow& delivery = simulation_.state().deliveries[index(id)];
   const JobId job = simulation_.state().messages[index(delivery.message)].job;
-  JobRow& job_row = simulation_.state().jobs[index(job)];
-  simulation_.require(++job_row.attempts != 0, "a job has more attempts than its row can count");
   row_ = {.started = simulation_.now(),
           .delivery = static_cast<std::uint32_t>(id),
-          .number = static_cast<std::uint32_t>(job_row.attempts),
+          .number = static_cast<std::uint32_t>(++simulation_.state().jobs[index(job)].attempts),
           .entry = delivery.entry,
           .batch = row_.batch,
           .poll_timer = row_.poll_timer,
@@ -42,6 +40,7 @@ ACKBOARD_INLINE void Attempt::start(DeliveryId id) {
           .kill_timer = row_.kill_timer,
           .phase = AttemptPhase::running,
           .acknowledged = params_.auto_ack};
+  simulation_.require(row_.number != 0, "a job has more attempts than its row can count");
   delivery.client_side = ClientSide::running;
   note(What::attempt_started, row_);
   advance();
