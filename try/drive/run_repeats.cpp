@@ -27,10 +27,10 @@ std::vector<Moment> path_to(const Moment& last, const Run& run) {
   return path;
 }
 
-using Steps = std::vector<std::pair<MomentKind, std::string>>;
+using Way = std::vector<std::pair<MomentKind, std::string>>;
 
-Steps steps_to(const Moment& last, const Run& run) {
-  Steps steps;
+Way steps_to(const Moment& last, const Run& run) {
+  Way steps;
   for (const Moment& step : path_to(last, run)) steps.emplace_back(step.kind, sight_at(run, step).operation);
   return steps;
 }
@@ -42,11 +42,11 @@ bool differs_by_chance(const History& history, const Moment& moment, const Run& 
   const auto all_steps = [&](const Run& of, std::uint32_t job) {
     return steps_to({moment.kind, job, 0}, of);
   };
-  const Steps whole = all_steps(usual, moment.job);
+  const Way whole = all_steps(usual, moment.job);
   std::ptrdiff_t first = std::ssize(whole), end = 0;
   for (const Run& plain : history.runs | std::views::take(history.fault_free_runs)) {
     for (const Job& job : plain.jobs) {
-      const Steps other = all_steps(plain, job.number);
+      const Way other = all_steps(plain, job.number);
       if (other == whole || !std::ranges::is_permutation(other, whole)) continue;
       first = std::min(first, std::ranges::mismatch(whole, other).in1 - whole.begin());
       end = std::max(end, whole.rend() - std::mismatch(whole.rbegin(), whole.rend(), other.rbegin()).first);
@@ -55,16 +55,16 @@ bool differs_by_chance(const History& history, const Moment& moment, const Run& 
   if (first >= end) return false;
   // A few runs do not show every order. A neighboring step may move too if it has the text of one that moved,
   // or no text of its own, like a commit.
-  const Steps moved(whole.begin() + first, whole.begin() + end);
+  const Way moved(whole.begin() + first, whole.begin() + end);
   const auto may_move = [&](std::ptrdiff_t index) {
     const std::string& operation = whole.begin()[index].second;
-    return operation.empty() || std::ranges::contains(moved, operation, &Steps::value_type::second);
+    return operation.empty() || std::ranges::contains(moved, operation, &Way::value_type::second);
   };
   while (first > 0 && may_move(first - 1)) --first;
   while (end < std::ssize(whole) && may_move(end)) ++end;
   const std::multiset window(whole.begin() + first, whole.begin() + end);
   const auto fixed_steps = [&](const Run& of) {
-    Steps steps = steps_to(moment, of);
+    Way steps = steps_to(moment, of);
     const auto from = steps.begin() + std::min(first, std::ssize(steps)),
                to = steps.begin() + std::min(end, std::ssize(steps));
     std::sort(from, to);
