@@ -58,7 +58,7 @@ bool differs_by_chance(const History& history, const Moment& moment, const Run& 
   const Way moved(whole.begin() + first, whole.begin() + end);
   const auto may_move = [&](std::ptrdiff_t index) {
     const std::string& operation = whole.begin()[index].second;
-    return operation.empty() || std::ranges::contains(moved, operation, &Way::value_type::second);
+    return operation.empty() || std::ranges::count(moved, operation, &Way::value_type::second) > 0;
   };
   while (first > 0 && may_move(first - 1)) --first;
   while (end < std::ssize(whole) && may_move(end)) ++end;
