@@ -21,8 +21,10 @@ function decodeFile(buffer, name) {
   try { new TextDecoder(encoding, {fatal: true}).decode(buffer); } catch { wrong = text.search(/\0|\uFFFD/); }
   if (wrong < 0) return text;
   const lines = text.slice(0, wrong).split('\n');
-  throw new Error(`${name} is not UTF-8 at line ${lines.length}, column ${[...lines.pop()].length + 1}. ` +
-                  'Convert it: iconv -f ENCODING -t UTF-8');
+  const place = `at line ${lines.length}, column ${[...lines.pop()].length + 1}`;
+  throw new Error(encoding === 'utf-8' || text[wrong] === '\0'
+    ? `${name} is not UTF-8 ${place}. Convert it: iconv -f ENCODING -t UTF-8`
+    : `${name} has only half a UTF-16 character ${place}. Restore the file, or save it again.`);
 }
 
 // ---- what is kept ----------------------------------------------------------------------------------------------------

@@ -14,6 +14,8 @@ namespace {
 
 constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF", kLittleEndianMark = "\xFF\xFE",
                            kBigEndianMark = "\xFE\xFF";
+// It is not UTF-8, so every reader stops at it.
+constexpr std::string_view kDamagedUtf16 = "\xFF(UTF-16)";
 
 // `bytes` starts with its mark, which becomes the mark of UTF-8.
 std::string utf8_of_utf16(std::string_view bytes) {
@@ -26,9 +28,9 @@ std::string utf8_of_utf16(std::string_view bytes) {
   try {
     utf8::utf16to8(units.begin(), units.end(), std::back_inserter(text));
   } catch (const utf8::exception&) {
-    return text + '\xFF';
+    return text.append(kDamagedUtf16);
   }
-  return bytes.empty() ? text : text + '\xFF';
+  return bytes.empty() ? text : text.append(kDamagedUtf16);
 }
 
 }  // namespace
@@ -47,6 +49,10 @@ std::optional<Problem> encoding_problem(std::string_view text, const std::string
   if (valid.size() == text.size()) return std::nullopt;
   TextCursor cursor(valid);
   cursor.pass(valid.size());
+  if (text.substr(valid.size()) == kDamagedUtf16)
+    return Problem{cursor.place(), "",
+                   "This UTF-16 file has only half a character here. Restore the file, or save it again.",
+                   ""};
   std::string command = "iconv -f ENCODING -t UTF-8";
   if (!file.empty() && file != "-") {
     const std::string original = file_word(file), converted = file_word(file + ".utf8");

@@ -10,7 +10,7 @@
 namespace ackboard {
 
 // Converts UTF-16 to UTF-8, and removes a byte order mark. Text without a mark keeps its bytes. Damaged
-// UTF-16 ends with an invalid byte at the position of the damage. Converting a result again does not change
+// UTF-16 ends with invalid text at the position of the damage. Converting a result again does not change
 // it.
 std::string as_utf8(std::string_view bytes);
 

@@ -76,6 +76,13 @@ TEST_CASE("damaged text is an error at the position of the damage") {
   const std::string cut = encoded(std::u16string(u"\uFEFF{\n\"a\": 1}"), false) + '\n';
   CHECK(parse_document(cut).problems.at(0).place == Place{2, 8});
   CHECK(parse_document(as_utf8(cut)).problems.at(0).place == Place{2, 8});
+  // No conversion can repair these files.
+  for (const std::string& damaged : {encoded(half_pair, true), cut}) {
+    const Answer refused = ackboard_says({"run", "-"}, damaged);
+    CHECK(contains(refused.error, "half a character"));
+    CHECK_FALSE(contains(refused.error, "iconv"));
+  }
+  CHECK(contains(ackboard_says({"run", "-"}, "{} \xFF").error, "iconv"));
 }
 
 TEST_CASE("a saved file gives the result of a clean one, also on standard input", "[slow]") {

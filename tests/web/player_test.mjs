@@ -280,6 +280,19 @@ test('a scenario of another site is not asked for', () =>
     assert.match(player.told, /must come from this site/);
   }));
 
+test('a dropped file that is not valid text is refused with the position and the remedy', () =>
+  play('?level=2', {}, async (player, page) => {
+    const drop = bytes => page.evaluate(bytes => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([new Uint8Array(bytes)], 'shop.json'));
+      document.getElementById('canvas').dispatchEvent(new DragEvent('drop', {dataTransfer}));
+    }, [...bytes]);
+    await drop(Buffer.from('{\n"caf\xE9"', 'latin1'));
+    await player.tells(/not UTF-8 at line 2, column 5\. Convert it: iconv/);
+    await drop(Buffer.from('\uFEFF{\uD83D}', 'utf16le'));
+    await player.tells(/half a UTF-16 character at line 1, column 2\. Restore/);
+  }));
+
 test('Share copies a link to the board as it is, and the link opens it', () =>
   play('?level=2', {permissions: ['clipboard-read', 'clipboard-write']}, async (player, page) => {
     await player.click('step 3 ack');
