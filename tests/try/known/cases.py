@@ -153,6 +153,7 @@ LOCAL_TIMES = temporary("local_times.sql", "--env", "TZ=JST-9", "--fault", "kill
 POOL = tuple("python3 -m celery -A tasks worker -c 1 --without-mingle --without-gossip".split())
 OWN_REDIS = ("--proxy", "redis=temporary")
 REFUSED_JOB = ("--fault", "fail before the 7th request of job 1")  # the LPUSH of the next task
+REFUSED_READ = ("--fault", "fail before the 4th request of job 1")  # the GET of the bonus
 
 CASES = {
     "counted": Case(("--webhook", "/w", "--jobs", "1", "--", "python3", "counted.py"), PASS,
@@ -251,7 +252,8 @@ CASES = {
     **pair("swallowed_setting", member("price"), says=("fail at the 4th query",)),
     **variants("redis_error", ("--jobs", "1", "--proxy", REDIS, "--webhook", "/hook", "--", "python3", "members.py",
                                "store"), ("maxmemory", "ReadOnly", "Loading", "ExecAbort")),
-    **variants("redis_read", celery_task("reward {id}", "--fault", "fail before the 4th request of job 1"), ["bonus"]),
+    **variants("redis_read", celery_task("reward {id}", *REFUSED_READ), ["bonus"]),
+    "redis_read:impatient": Case(celery_task("reward {id}", *REFUSED_READ), FAIL, says=("retry_policy",)),
     **variants("pool", celery_task("pay {id}"), ["child"], says=("task_reject_on_worker_lost",)),
     "refused_job": Case(celery_task("ship {id}", *REFUSED_JOB), PASS, says=("OOM",)),
     "refused_job:link": Case(celery_task("ship {id} shipments", *REFUSED_JOB), FAIL, says=("refuses a new job",)),

@@ -1,7 +1,8 @@
 """Idempotent Celery tasks. `tasks.py TASK PAYMENT` adds one.
 
 BUG=child loses the task of a dead pool process, and BUG=limit gives up after 9 s. BUG=link leaves the shipment to a
-link, which Celery drops if the broker refuses it for a second. BUG=bonus ignores an error of Redis.
+link, which Celery drops if the broker refuses it for a second. BUG=bonus ignores an error of Redis, and
+BUG=impatient keeps the default retry policy.
 """
 import os
 import sys
@@ -16,7 +17,8 @@ app.conf.update(task_acks_late=True, task_reject_on_worker_lost=BUG != "child",
                 broker_transport_options={"visibility_timeout": 60, "confirm_publish": BUG != "unconfirmed"})
 RETRIES = {"autoretry_for": (Exception,), "default_retry_delay": 3, "max_retries": 3 if BUG == "limit" else None}
 # By default, Celery drops a task whose retry Redis refuses for a second.
-PATIENT = {"retry_kwargs": {"retry_policy": {"max_retries": 20, "interval_start": 0.5, "interval_max": 0.5}}}
+POLICY = {"max_retries": 20, "interval_start": 0.5, "interval_max": 0.5}
+PATIENT = {} if BUG == "impatient" else {"retry_kwargs": {"retry_policy": POLICY}}
 
 
 @app.task(name="insert", **RETRIES)
