@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <ostream>
 #include <sstream>
-#include <system_error>
 
 #include "cli/log_guard.hpp"
 
@@ -20,9 +19,8 @@ std::filesystem::path first_to_create(std::filesystem::path path) {
 
 std::string why_report_is_unwritable(const ReportTarget& target) {
   if (target.file == "-") return {};
-  const bool can_be_created = !target.file.ends_with('/') &&
-                              why_unwritable(first_to_create(target.file), target.format->kind).empty();
-  return can_be_created ? "" : why_unwritable(target.file, target.format->kind);
+  const std::filesystem::path file = target.file;
+  return why_unwritable(target.file.ends_with('/') ? file : first_to_create(file), target.format->kind);
 }
 
 }  // namespace
@@ -56,9 +54,8 @@ std::vector<std::string> write_reports(const std::vector<ReportTarget>& targets,
       out << text;
       continue;
     }
-    std::error_code ignored;  // writing the file reports it
-    std::filesystem::create_directories(std::filesystem::path(target.file).parent_path(), ignored);
-    std::string fault = write_whole_file(target.file, text, target.format->kind);
+    std::string fault = create_folder_of(target.file);
+    if (fault.empty()) fault = write_whole_file(target.file, text, target.format->kind);
     if (!fault.empty()) faults.push_back(std::move(fault));
   }
   return faults;

@@ -90,7 +90,8 @@ std::optional<PageError> copy_browser_files(const BrowserFiles& files, const fs:
     changed.emplace_back(to / name, std::move(*bytes));
   }
   for (const auto& [target, bytes] : changed) {
-    fs::create_directories(target.parent_path(), failed);
+    if (std::string error = create_folder_of(target); !error.empty())
+      return PageError{ExitStatus::internal_fault, std::move(error)};
     if (auto error = write_page_file(target, bytes, FileKind::own)) return error;
   }
   return std::nullopt;

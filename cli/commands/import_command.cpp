@@ -324,8 +324,8 @@ class ImportRun {
       }
     }
     for (const auto& [path, text] : texts) {
-      if (path.has_parent_path()) fs::create_directories(path.parent_path(), failed);
-      const std::string problem = write_whole_file(path, text, FileKind::scenario, Authorship::created);
+      std::string problem = create_folder_of(path);
+      if (problem.empty()) problem = write_whole_file(path, text, FileKind::scenario, Authorship::created);
       if (!problem.empty()) throw ImportRefusal{argument_error(problem), ExitStatus::internal_fault};
     }
   }

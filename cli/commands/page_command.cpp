@@ -117,7 +117,8 @@ ExitStatus write_folder(const PageArguments& arguments, const RunFile& page, con
     options.loader = files.engine == "runner" ? "loadRunner" : "load";
   }
   const fs::path folder = arguments.out, index = folder / "index.html";
-  fs::create_directories(folder, failed);
+  if (std::string error = create_folder_of(index); !error.empty())
+    return report_unwritten({ExitStatus::internal_fault, std::move(error)}, console);
   if (const auto error = check_page_file(index, FileKind::page)) return report_unwritten(*error, console);
   if (!arguments.picture.empty()) {
     if (const auto error = add_picture(arguments, options)) return report_unwritten(*error, console);

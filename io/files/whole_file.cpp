@@ -199,21 +199,25 @@ std::string why_unwritable(const fs::path& file, FileKind kind) {
   } else if (errno != ENOENT) {
     return unwritable(file);
   }
-  fs::path folder = folder_of(end_of_links(file));
-  if (::access(folder.c_str(), W_OK | X_OK) == 0) return {};
-  std::string fault = unwritable(file);
-  // A folder may be missing only because it could not be created.
-  while (!is_there(folder) && folder != folder_of(folder)) folder = folder_of(folder);
-  return ::access(folder.c_str(), W_OK | X_OK) == 0 ? fault : unwritable(file);
+  return ::access(folder_of(end_of_links(file)).c_str(), W_OK | X_OK) == 0 ? "" : unwritable(file);
+}
+
+std::string create_folder_of(const fs::path& file) {
+  std::error_code failed;
+  fs::create_directories(folder_of(file), failed);
+  // If a file or a broken link has a folder's name, why_unwritable() gives the clearer reason.
+  if (!failed || failed == std::errc::file_exists) return {};
+  errno = failed.value();
+  return unwritable(file);
 }
 
 std::string write_whole_file(const fs::path& file, std::string_view text, FileKind kind,
                              Authorship authorship) {
   const fs::path target = end_of_links(file);
   const fs::path folder = folder_of(target);
-  std::error_code failed;
   const bool is_generated = authorship != Authorship::edited, is_created = authorship == Authorship::created;
-  if (kind == FileKind::own || kind == FileKind::trial_settings) fs::create_directories(folder, failed);
+  const bool gets_folder = kind == FileKind::own || kind == FileKind::trial_settings;
+  if (std::string fault = gets_folder ? create_folder_of(target) : ""; !fault.empty()) return fault;
   if (std::string fault = why_unwritable(file, kind); !fault.empty()) return fault;
   struct stat there {};
   const bool is_there = ::stat(file.c_str(), &there) == 0;

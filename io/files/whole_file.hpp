@@ -39,6 +39,9 @@ std::string write_whole_file(const std::filesystem::path& file, std::string_view
 // The same sentence, as far as it is known before. Touches nothing.
 std::string why_unwritable(const std::filesystem::path& file, FileKind kind);
 
+// Creates the missing folders above a file. Returns why the file cannot be written if that fails.
+std::string create_folder_of(const std::filesystem::path& file);
+
 // Whether there is anything of this name, readable or not.
 bool is_there(const std::filesystem::path& file);
 

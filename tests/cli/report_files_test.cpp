@@ -54,6 +54,12 @@ TEST_CASE("of two processes that create one file, the second is refused") {
   CHECK(std::distance(std::filesystem::directory_iterator(folder.path()), {}) == 1);
 }
 
+TEST_CASE("a broken link in place of an output folder is reported as missing") {
+  const TemporaryFolder folder;
+  std::filesystem::create_symlink("nowhere", folder.file("out"));
+  CHECK(says(ackboard_says({"page", mini_board(), "--out", folder.file("out")}).error, "No such file"));
+}
+
 TEST_CASE("a folder that may not be created is reported as that, and not as missing") {
   const TemporaryFolder folder;
   REQUIRE(::chmod(folder.path().c_str(), 0555) == 0);
@@ -68,6 +74,8 @@ TEST_CASE("a folder that may not be created is reported as that, and not as miss
     INFO(arguments);
     CHECK(says(shell_says(program + arguments).out, "Permission denied"));
   }
+  // A search creates no folder.
+  CHECK(says(shell_says(program + " search " + mini_board() + " --out " + place).out, "No such file"));
 }
 
 }  // namespace ackboard::testing::report_files_test
