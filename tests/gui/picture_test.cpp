@@ -1,5 +1,5 @@
-// Pictures of the views, compared with approved ones. Drawn by EGL without a display; what another driver
-// rounds otherwise is tolerated, what moved or is missing is not.
+// Pictures of the views, compared with approved ones. Drawn by EGL without a display. The comparison
+// tolerates another driver's rounding, a shift of one pixel, and a change in at most 0.2% of the picture.
 //
 // To approve new ones: ACKBOARD_APPROVE=1 ackboard_gui_tests "[picture]"
 #include "gui/app/picture.hpp"
@@ -7,6 +7,7 @@
 #include <imgui.h>
 #include <png.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <vector>
@@ -19,7 +20,7 @@ namespace ackboard::picture_test {
 namespace {
 
 constexpr int kFarOff = 48;            // of 255, in any channel
-constexpr double kMostFarOff = 0.004;  // the share of pixels that may be
+constexpr double kMostFarOff = 0.002;  // the share of pixels that may be
 
 struct Picture {
   std::size_t width = 0, height = 0;
@@ -36,15 +37,33 @@ Picture read_picture(const std::filesystem::path& file) {
   return picture;
 }
 
+// Whether a pixel's color is far from those within one pixel of it in the other picture. Releases of the font
+// differ in their letters' widths, so text may stand a pixel away.
+bool is_far_from_neighbors(const Picture& one, const Picture& other, std::size_t pixel) {
+  const std::size_t x = pixel % one.width, y = pixel / one.width;
+  for (std::size_t channel = 0; channel < 3; ++channel) {
+    int least = 255, most = 0;
+    for (std::size_t row = y > 0 ? y - 1 : 0; row < std::min(y + 2, one.height); ++row) {
+      for (std::size_t column = x > 0 ? x - 1 : 0; column < std::min(x + 2, one.width); ++column) {
+        const int value = other.pixels[3 * (row * one.width + column) + channel];
+        least = std::min(least, value);
+        most = std::max(most, value);
+      }
+    }
+    const int own = one.pixels[3 * pixel + channel];
+    if (own < least - kFarOff || own > most + kFarOff) return true;
+  }
+  return false;
+}
+
 double share_far_off(const Picture& a, const Picture& b) {
   if (a.width != b.width || a.height != b.height) return 1;
   const std::size_t all = a.width * a.height;
   std::size_t far_off = 0;
   const unsigned char *one = a.pixels.data(), *other = b.pixels.data();
   for (std::size_t at = 0; at < 3 * all; at += 3) {
-    if (std::abs(one[at] - other[at]) > kFarOff || std::abs(one[at + 1] - other[at + 1]) > kFarOff ||
-        std::abs(one[at + 2] - other[at + 2]) > kFarOff)
-      ++far_off;
+    if (one[at] == other[at] && one[at + 1] == other[at + 1] && one[at + 2] == other[at + 2]) continue;
+    if (is_far_from_neighbors(a, b, at / 3) || is_far_from_neighbors(b, a, at / 3)) ++far_off;
   }
   return static_cast<double>(far_off) / static_cast<double>(all);
 }
@@ -173,6 +192,17 @@ TEST_CASE("a picture with a message moved is told from the approved one", "[play
     pictures[at] = read_picture(file);
   }
   CHECK(share_far_off(pictures[0], pictures[1]) > 0.0003);
+}
+
+TEST_CASE("a picture may move by one pixel, but not by two", "[player][picture]") {
+  const Picture approved = read_picture(ACKBOARD_SOURCE_DIR "/tests/gui/golden/story.png");
+  const auto moved_by = [&](std::ptrdiff_t pixels) {
+    Picture moved = approved;
+    std::ranges::rotate(moved.pixels, moved.pixels.begin() + 3 * pixels);
+    return moved;
+  };
+  CHECK(share_far_off(approved, moved_by(1)) <= kMostFarOff);
+  CHECK(share_far_off(approved, moved_by(2)) > kMostFarOff);
 }
 
 }  // namespace ackboard::picture_test
