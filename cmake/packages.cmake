@@ -113,6 +113,13 @@ if(NOT ACKBOARD_PLAYER STREQUAL "OFF")
   ackboard_player_needs(Boost_FOUND "Boost.Program_options and Boost.Locale"
                         "libboost-program-options-dev libboost-locale-dev")
   ackboard_check_version(player_unsupported Boost)
+  if(Boost_FOUND AND Boost_USE_STATIC_LIBS)  # a static library does not bring its dependencies
+    find_package(ICU QUIET COMPONENTS i18n uc)
+    ackboard_player_needs(ICU_FOUND ICU libicu-dev)
+    if(ICU_FOUND)
+      target_link_libraries(Boost::locale INTERFACE ICU::i18n ICU::uc)
+    endif()
+  endif()
   find_program(MSGFMT_PROGRAM msgfmt)
   ackboard_player_needs(MSGFMT_PROGRAM gettext gettext)
   include("${CMAKE_CURRENT_LIST_DIR}/find_imgui.cmake")

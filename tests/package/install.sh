@@ -72,6 +72,12 @@ INPUT_FILES=tests/data/findings/search/key-from-message-id.json INPUT_SEARCH=tru
 ((status == 1))
 grep 'FAIL: the search found Duplicates' "$folder/summary" >/dev/null
 
+# A trial loads these libraries into the consumer, so they must bring no other library with them.
+for preload in build/{static,deb}/try/libackboard_*.so; do
+  needed=$(objdump -p "$preload" | awk '$1 == "NEEDED" && $2 != "libdl.so.2" { print $2 }')
+  [[ ! $needed ]] || { echo "$preload needs $needed" && exit 1; }
+done
+
 dpkg-deb -x build/packages/ackboard_*.deb "$folder/debian"
 grep -qx '==== GNU C Library ====' "$folder/static/share/doc/ackboard/licenses.txt"
 grep -qx '==== LibYAML ====' "$folder/npm/node_modules/ackboard/licenses.txt"
