@@ -97,7 +97,8 @@ with_clang() {
   rm -r /usr/include/EGL # macOS has none
   export CC=clang-22 CXX=clang++-22 CXXFLAGS=-stdlib=libc++ CMAKE_PREFIX_PATH=/usr/local
   from_source catch2
-  from_source boost1.83 -D BOOST_INCLUDE_LIBRARIES='program_options;locale' -D BOOST_LOCALE_ENABLE_ICU=OFF
+  # CMake 4 refuses the old minimum versions that some parts of Boost 1.83 state.
+  from_source boost1.83 -D BOOST_INCLUDE_LIBRARIES='program_options;locale' -D BOOST_LOCALE_ENABLE_ICU=OFF -D CMAKE_POLICY_VERSION_MINIMUM=3.10
   first_command
   quick_tests
   ldd build/release/ackboard_gui_tests | grep -F libc++.so || fail "the player's tests were not built with libc++"
