@@ -252,7 +252,7 @@ CASES = {
     **pair("swallowed_setting", member("price"), says=("fail at the 4th query",)),
     **variants("redis_error", ("--jobs", "1", "--proxy", REDIS, "--webhook", "/hook", "--", "python3", "members.py",
                                "store"), ("maxmemory", "ReadOnly", "Loading", "ExecAbort")),
-    **variants("redis_read", celery_task("reward {id}", *REFUSED_READ), ["bonus"]),
+    **variants("redis_read", celery_task("reward {id}", *REFUSED_READ), ["bonus"], never_says=("retry_policy",)),
     "redis_read:impatient": Case(celery_task("reward {id}", *REFUSED_READ), FAIL, says=("retry_policy",)),
     **variants("pool", celery_task("pay {id}"), ["child"], says=("task_reject_on_worker_lost",)),
     "refused_job": Case(celery_task("ship {id}", *REFUSED_JOB), PASS, says=("OOM",)),
