@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF", kLittleEndianMark = "\xFF\xFE",
                            kBigEndianMark = "\xFE\xFF";
-// It is not UTF-8, so every reader stops at it.
+// Marks where UTF-16 text is damaged. The marker is not UTF-8, so validation stops at it.
 constexpr std::string_view kDamagedUtf16 = "\xFF(UTF-16)";
 
 // `bytes` starts with its mark, which becomes the mark of UTF-8.

@@ -80,7 +80,7 @@ TEST_CASE("what is no part, not whole or of another search is refused") {
   };
   const std::string part = file_text(files[1]);
   CHECK(contains(refusal("{}"), "is not a shard file"));
-  CHECK(contains(refusal(""), "is not a shard file; --shard of search, sweep or try writes one"));
+  CHECK(contains(refusal(""), "run ackboard search, sweep or try with --shard"));
   CHECK(contains(refusal(part.substr(0, part.size() - 40)), "is truncated or damaged"));
   std::string changed = part;
   changed[changed.size() / 2] = changed[changed.size() / 2] == '0' ? '1' : '0';

@@ -122,7 +122,7 @@ void read_part_file(std::string_view text, PartFile& parts) {
                         text.substr(end + kEnd.size()) == hash_of_text(text.substr(0, end)) + "\n";
   Json head = parsed_json(text.substr(0, std::min(text.find('\n'), text.size())));
   if (!head.is_object() || !head.contains("ackboard_search_part")) {
-    parts.fault = "is not a shard file; --shard of search, sweep or try writes one";
+    parts.fault = "is not a shard file; to write one, run ackboard search, sweep or try with --shard";
   } else if (!is_whole) {
     parts.fault = "is truncated or damaged; run that shard again";
   } else if (head["ackboard_search_part"] != kEngine) {
