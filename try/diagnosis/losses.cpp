@@ -153,7 +153,9 @@ std::string advice_on_dropped_error(const Symptom& seen) {
   if (seen.makes(Move::fail) && std::ranges::any_of(seen.answer.sights, is_refused_job))
     return "When Redis refuses a new job, let that error lead to a retry. Add the job in your handler, not "
            "in a link or callback.";
+  // A task that leaves a wrong value has ignored the error, and has not tried again.
   if (seen.answer.queue_library == "Celery" && seen.makes(Move::fail) &&
+      !seen.row.harms.contains(Harm::wrong_state) &&
       named_form_of(seen.row.faults.back().moment.kind) == MomentKind::calling)
     return retry + " If Redis refuses that retry too, Celery drops the task, so lengthen its retry_policy.";
   if (seen.answer.uses_celery) return retry;
