@@ -1,5 +1,6 @@
 // Pictures of the views, compared with approved ones. Drawn by EGL without a display. The comparison
-// tolerates another driver's rounding, a shift of one pixel, and a change in at most 0.2% of the picture.
+// tolerates another driver's rounding, a shift of a pixel or two, and a change in at most 0.2% of the
+// picture.
 //
 // To approve new ones: ACKBOARD_APPROVE=1 ackboard_gui_tests "[picture]"
 #include "gui/app/picture.hpp"
@@ -37,14 +38,16 @@ Picture read_picture(const std::filesystem::path& file) {
   return picture;
 }
 
-// Whether a pixel's color is far from those within one pixel of it in the other picture. Releases of the font
+// Whether a pixel's color is far from those around it in the other picture. Releases of the font
 // differ in their letters' widths, so text may stand a pixel away.
 bool is_far_from_neighbors(const Picture& one, const Picture& other, std::size_t pixel) {
   const std::size_t x = pixel % one.width, y = pixel / one.width;
+  const std::size_t reach = one.width > 1280 ? 2 : 1;  // the player enlarges its text in a large window
   for (std::size_t channel = 0; channel < 3; ++channel) {
     int least = 255, most = 0;
-    for (std::size_t row = y > 0 ? y - 1 : 0; row < std::min(y + 2, one.height); ++row) {
-      for (std::size_t column = x > 0 ? x - 1 : 0; column < std::min(x + 2, one.width); ++column) {
+    for (std::size_t row = y - std::min(y, reach); row < std::min(y + reach + 1, one.height); ++row) {
+      for (std::size_t column = x - std::min(x, reach); column < std::min(x + reach + 1, one.width);
+           ++column) {
         const int value = other.pixels[3 * (row * one.width + column) + channel];
         least = std::min(least, value);
         most = std::max(most, value);
@@ -194,7 +197,7 @@ TEST_CASE("a picture with a message moved is told from the approved one", "[play
   CHECK(share_far_off(pictures[0], pictures[1]) > 0.0003);
 }
 
-TEST_CASE("a picture may move by one pixel, but not by two", "[player][picture]") {
+TEST_CASE("a small picture may move by one pixel, but not by two", "[player][picture]") {
   const Picture approved = read_picture(ACKBOARD_SOURCE_DIR "/tests/gui/golden/story.png");
   const auto moved_by = [&](std::ptrdiff_t pixels) {
     Picture moved = approved;
