@@ -37,6 +37,24 @@ set_source_files_properties(engine.cpp ../levels/level/board_code.cpp DIRECTORY 
 # A scenario may come from a link, so these limits keep it to a few hundred megabytes and a few seconds.
 target_compile_definitions(ackboard_explain PUBLIC ACKBOARD_MOST_SHOWN_JOBS=20000 ACKBOARD_MOST_SHOWN_EVENTS=200000)
 
+# Links a program for the smallest download, and optimizes the finished file once more.
+find_program(WASM_OPT wasm-opt HINTS "${EMSCRIPTEN_ROOT_PATH}/../bin" REQUIRED)
+function(web_link_for_size target)
+  set(file "$<TARGET_FILE_DIR:${target}>/${target}.wasm")
+  set(passes -Oz)
+  if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.69)
+    target_link_options(${target} PRIVATE -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
+  else()
+    # This compiler's code is 3% larger, but its Binaryen can sort functions by name. The instances of a template are then
+    # neighbors, which gzip compresses better.
+    target_link_options(${target} PRIVATE -Oz --profiling-funcs)
+    set(passes --flatten --rereloop -Oz -Oz --reorder-functions-by-name --strip-debug)
+  endif()
+  add_custom_command(TARGET ${target} POST_BUILD
+                     COMMAND "${WASM_OPT}" --enable-bulk-memory --enable-sign-ext --enable-mutable-globals
+                             --enable-nontrapping-float-to-int ${passes} "${file}" -o "${file}")
+endfunction()
+
 # `engine` is the JavaScript API. `runner` has only run(), for a page that needs nothing else.
 foreach(engine engine runner)
   add_executable(${engine} engine.cpp)
@@ -45,7 +63,7 @@ foreach(engine engine runner)
   target_link_options(${engine} PRIVATE -sFILESYSTEM=0)
 endforeach()
 target_compile_definitions(runner PRIVATE ACKBOARD_RUNS_ONLY)
-target_link_options(runner PRIVATE -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
+web_link_for_size(runner)
 
 # Adds a target that installs the packages of an npm project, and adds them to the site's license notices.
 find_program(NPM_PROGRAM npm REQUIRED)
@@ -66,14 +84,8 @@ if(ackboard_has_player)
   ackboard_target(player)
   set_target_properties(player PROPERTIES UNITY_BUILD OFF)
   target_link_libraries(player PRIVATE ackboard_player_views)
-  target_link_options(player PRIVATE -sFILESYSTEM=0 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
-                                     -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
-  # One more round on the finished file makes the download a few kilobytes smaller.
-  find_program(WASM_OPT wasm-opt HINTS "${EMSCRIPTEN_ROOT_PATH}/../bin" REQUIRED)
-  add_custom_command(TARGET player POST_BUILD
-                     COMMAND "${WASM_OPT}" --enable-bulk-memory --enable-sign-ext --enable-mutable-globals
-                             --enable-nontrapping-float-to-int -Oz
-                             "$<TARGET_FILE_DIR:player>/player.wasm" -o "$<TARGET_FILE_DIR:player>/player.wasm")
+  target_link_options(player PRIVATE -sFILESYSTEM=0 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2)
+  web_link_for_size(player)
   # Current Emscripten leaves out the functions that EM_JS calls, unless they are listed.
   file(WRITE "${PROJECT_BINARY_DIR}/js-functions.json" [=[["$stringToNewUTF8"]]=])
   target_link_options(player PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,UTF8ToString

@@ -6,7 +6,7 @@
 # inlining the code is smaller, runs faster and links faster.
 add_compile_options(-finline-functions)
 
-# Link-time optimization makes the player's download 6% smaller, which keeps it under 1 MB.
+# Link-time optimization makes the player's download 6% smaller.
 if(NOT ACKBOARD_FOR_NODE)
   add_compile_options(-flto)
   add_link_options(-flto)
@@ -69,6 +69,7 @@ if(IMGUI_SOURCE AND BOOST_SOURCE)
   file(GLOB zlib_sources "${zlib}/*.c")
   list(FILTER zlib_sources EXCLUDE REGEX "/gz[a-z]*[.]c$")
   web_package(ZLIB::ZLIB INCLUDE "${zlib}" SOURCES ${zlib_sources} DEFINE NO_GZIP)  # gzip would add 9 kB of tables
+  target_compile_options(web_ZLIB_ZLIB PRIVATE -Oz)
   find_program(MSGFMT_PROGRAM msgfmt REQUIRED)
   file(GLOB options_sources "${BOOST_SOURCE}/libs/program_options/src/*.cpp")
   web_package(Boost::program_options SOURCES ${options_sources})
