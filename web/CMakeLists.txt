@@ -45,8 +45,8 @@ function(web_link_for_size target)
   if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.69)
     target_link_options(${target} PRIVATE -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
   else()
-    # This compiler's code is 3% larger, but its Binaryen can sort functions by name. The instances of a template are then
-    # neighbors, which gzip compresses better.
+    # Emscripten 3.1.69 writes 3% more code than 3.1.6, but its Binaryen can sort functions by name. The instances of a
+    # template are then neighbors, which gzip compresses better.
     target_link_options(${target} PRIVATE -Oz --profiling-funcs)
     set(passes --flatten --rereloop -Oz -Oz --reorder-functions-by-name --strip-debug)
   endif()

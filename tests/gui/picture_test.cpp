@@ -21,7 +21,7 @@ namespace ackboard::picture_test {
 namespace {
 
 constexpr int kFarOff = 48;            // of 255, in any channel
-constexpr double kMostFarOff = 0.002;  // the share of pixels that may be
+constexpr double kMostFarOff = 0.002;  // the share of pixels that may be far off
 
 struct Picture {
   std::size_t width = 0, height = 0;
@@ -39,7 +39,7 @@ Picture read_picture(const std::filesystem::path& file) {
 }
 
 // Whether a pixel's color is far from those around it in the other picture. Releases of the font
-// differ in their letters' widths, so text may stand a pixel away.
+// differ in their letters' widths, so text may stand a pixel or two away.
 bool is_far_from_neighbors(const Picture& one, const Picture& other, std::size_t pixel) {
   const std::size_t x = pixel % one.width, y = pixel / one.width;
   const std::size_t reach = one.width > 1280 ? 2 : 1;  // the player enlarges its text in a large window
@@ -206,6 +206,12 @@ TEST_CASE("a small picture may move by one pixel, but not by two", "[player][pic
   };
   CHECK(share_far_off(approved, moved_by(1)) <= kMostFarOff);
   CHECK(share_far_off(approved, moved_by(2)) > kMostFarOff);
+}
+
+TEST_CASE("two moments of one level differ in the largest pictures too", "[player][picture]") {
+  const std::string level = ACKBOARD_SOURCE_DIR "/tests/gui/golden/stage/charged-once";
+  const Picture run = read_picture(level + "-run-1920x1080.png");
+  CHECK(share_far_off(run, read_picture(level + "-crash-1920x1080.png")) > kMostFarOff);
 }
 
 }  // namespace ackboard::picture_test

@@ -157,7 +157,9 @@ std::string advice_on_dropped_error(const Symptom& seen) {
   if (seen.answer.queue_library == "Celery" && seen.makes(Move::fail) &&
       !seen.row.harms.contains(Harm::wrong_state) &&
       named_form_of(seen.row.faults.back().moment.kind) == MomentKind::calling)
-    return retry + " If Redis refuses that retry too, Celery drops the task, so lengthen its retry_policy.";
+    return retry +
+           " If Redis refuses that retry too, Celery drops the task, so pass a longer retry_policy in "
+           "its retry_kwargs.";
   if (seen.answer.uses_celery) return retry;
   if (seen.ends_at(MomentKind::aws_item))
     return "After a batch, check UnprocessedItems, UnprocessedKeys, FailedEntryCount or Failed. A canceled "
