@@ -30,6 +30,8 @@ endif()
 if(ackboard_has_player)
   ackboard_tests(gui ackboard_player_app)
   add_dependencies(ackboard_gui_tests ackboard ackboard-player)
+  file(SHA256 "${ACKBOARD_INTER_DIR}/Inter-SemiBold.otf" font_hash)
+  set_source_files_properties(gui/picture_test.cpp PROPERTIES COMPILE_DEFINITIONS "ACKBOARD_FONT_HASH=\"${font_hash}\"")
   ackboard_script_test("the player in a real window is clicked" extended-gui gui/window.sh $<TARGET_FILE:ackboard-player>)
 endif()
 

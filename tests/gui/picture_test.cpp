@@ -1,6 +1,6 @@
 // Pictures of the views, compared with approved ones. Drawn by EGL without a display. The comparison
-// tolerates another driver's rounding, a shift of a pixel or two, and a change in at most 0.2% of the
-// picture.
+// tolerates another driver's rounding, and a change in at most 0.2% of the picture. Releases of the font
+// differ in their letters' widths, so text may shift a little if the font is not the approved one.
 //
 // To approve new ones: ACKBOARD_APPROVE=1 ackboard_gui_tests "[picture]"
 #include "gui/app/picture.hpp"
@@ -9,13 +9,16 @@
 #include <png.h>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <vector>
 
 #include "tests/gui/driver.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/source_files.hpp"
 
 namespace ackboard::picture_test {
 namespace {
@@ -38,11 +41,9 @@ Picture read_picture(const std::filesystem::path& file) {
   return picture;
 }
 
-// Whether a pixel's color is far from those around it in the other picture. Releases of the font
-// differ in their letters' widths, so text may stand a pixel or two away.
-bool is_far_from_neighbors(const Picture& one, const Picture& other, std::size_t pixel) {
+// Whether a pixel's color is far from all that are within `reach` pixels of it in the other picture.
+bool is_far_from_neighbors(const Picture& one, const Picture& other, std::size_t pixel, std::size_t reach) {
   const std::size_t x = pixel % one.width, y = pixel / one.width;
-  const std::size_t reach = one.width > 1280 ? 2 : 1;  // the player enlarges its text in a large window
   for (std::size_t channel = 0; channel < 3; ++channel) {
     int least = 255, most = 0;
     for (std::size_t row = y - std::min(y, reach); row < std::min(y + reach + 1, one.height); ++row) {
@@ -59,14 +60,14 @@ bool is_far_from_neighbors(const Picture& one, const Picture& other, std::size_t
   return false;
 }
 
-double share_far_off(const Picture& a, const Picture& b) {
+double share_far_off(const Picture& a, const Picture& b, std::size_t reach = 0) {
   if (a.width != b.width || a.height != b.height) return 1;
   const std::size_t all = a.width * a.height;
   std::size_t far_off = 0;
   const unsigned char *one = a.pixels.data(), *other = b.pixels.data();
   for (std::size_t at = 0; at < 3 * all; at += 3) {
     if (one[at] == other[at] && one[at + 1] == other[at + 1] && one[at + 2] == other[at + 2]) continue;
-    if (is_far_from_neighbors(a, b, at / 3) || is_far_from_neighbors(b, a, at / 3)) ++far_off;
+    if (is_far_from_neighbors(a, b, at / 3, reach) || is_far_from_neighbors(b, a, at / 3, reach)) ++far_off;
   }
   return static_cast<double>(far_off) / static_cast<double>(all);
 }
@@ -79,12 +80,16 @@ void check_picture(Player& player, int width, int height, const std::string& nam
   const auto drawn = folder.path() / "drawn.png";
   const std::string fault = write_picture(player, width, height, drawn);
   if (!fault.empty()) SKIP_TEST("no picture can be drawn here: " << fault);
+  const std::string approved_font = testing::source_path("tests/gui/golden/font.sha256");
   if (std::getenv("ACKBOARD_APPROVE") != nullptr) {
+    std::ofstream(approved_font) << ACKBOARD_FONT_HASH "\n";
     std::filesystem::create_directories(approved.parent_path());
     std::filesystem::copy_file(drawn, approved, std::filesystem::copy_options::overwrite_existing);
   }
   INFO("drawn differs from approved: " << approved);
-  CHECK(share_far_off(read_picture(approved), read_picture(drawn)) <= kMostFarOff);
+  const bool has_approved_font = testing::file_text(approved_font).starts_with(ACKBOARD_FONT_HASH);
+  const auto reach = static_cast<std::size_t>(has_approved_font ? 0 : std::ceil(player.ui.scale));
+  CHECK(share_far_off(read_picture(approved), read_picture(drawn), reach) <= kMostFarOff);
 }
 
 // What the command line would open, drawn at 1024x640.
@@ -197,21 +202,23 @@ TEST_CASE("a picture with a message moved is told from the approved one", "[play
   CHECK(share_far_off(pictures[0], pictures[1]) > 0.0003);
 }
 
-TEST_CASE("a small picture may move by one pixel, but not by two", "[player][picture]") {
+TEST_CASE("a picture may move only as far as the comparison reaches", "[player][picture]") {
   const Picture approved = read_picture(ACKBOARD_SOURCE_DIR "/tests/gui/golden/story.png");
   const auto moved_by = [&](std::ptrdiff_t pixels) {
     Picture moved = approved;
     std::ranges::rotate(moved.pixels, moved.pixels.begin() + 3 * pixels);
     return moved;
   };
-  CHECK(share_far_off(approved, moved_by(1)) <= kMostFarOff);
-  CHECK(share_far_off(approved, moved_by(2)) > kMostFarOff);
+  for (const int reach : {0, 1, 2}) {
+    CHECK(share_far_off(approved, moved_by(reach), static_cast<std::size_t>(reach)) <= kMostFarOff);
+    CHECK(share_far_off(approved, moved_by(reach + 1), static_cast<std::size_t>(reach)) > kMostFarOff);
+  }
 }
 
 TEST_CASE("two moments of one level differ in the largest pictures too", "[player][picture]") {
   const std::string level = ACKBOARD_SOURCE_DIR "/tests/gui/golden/stage/charged-once";
   const Picture run = read_picture(level + "-run-1920x1080.png");
-  CHECK(share_far_off(run, read_picture(level + "-crash-1920x1080.png")) > kMostFarOff);
+  CHECK(share_far_off(run, read_picture(level + "-crash-1920x1080.png"), 2) > kMostFarOff);
 }
 
 }  // namespace ackboard::picture_test

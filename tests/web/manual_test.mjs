@@ -28,12 +28,6 @@ async function search(page, query) {
   await box.fill(query);
   await box.press('End');
   await results.first().waitFor();
-  // The theme adds further results each time the reader scrolls to the end.
-  await page.waitForFunction(() => {
-    const list = document.querySelector('.md-search__scrollwrap');
-    list.scrollTop = list.scrollTop ? 0 : list.scrollHeight;
-    return list.querySelectorAll('.md-search-result__item').length === parseInt(list.querySelector('.md-search-result__meta').textContent, 10);
-  });
   return results.evaluateAll(links => links.map(link => link.pathname.split('/').pop()));
 }
 
@@ -53,7 +47,11 @@ test('the search of the manual finds flags, messages and the beginnings of words
       const pages = await search(page, query);
       assert.ok(pages.includes(wanted), `${query}: ${pages}`);
     }
-    const matches = async query => (await search(page, query)).length;
+    // The theme shows only the first results until the reader scrolls, but it counts all matching pages.
+    const matches = async query => {
+      await search(page, query);
+      return parseInt(await page.locator('.md-search-result__meta').textContent(), 10);
+    };
     const [flag, word] = [await matches('--faults'), await matches('faults')];
     assert.ok(flag < word, `${flag} pages for the flag, and ${word} for the word`);
     await search(page, 'fail: Duplicates');
