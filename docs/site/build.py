@@ -22,6 +22,7 @@ FENCE = re.compile(r"^( *)```(\w*)[^\n]*\n(.*?)^ *```$", re.MULTILINE | re.DOTAL
 NEIGHBORS = {"../index.html", "../play.html", "../playground.html", "../licenses.txt"}
 FLAG = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
 FLAG_HYPHEN = "\N{NON-BREAKING HYPHEN}"
+FIRST_PAGES = ("tutorial.html", "try.html")  # a new user starts with these
 LEXERS = {"jsonc": "json"}  # Pygments' names, where they differ from GitHub's
 
 
@@ -172,12 +173,14 @@ def mkdocs_settings(manual: Path, pages: list[Path]) -> dict[str, object]:
     }
 
 
-def index_flags(index_file: Path) -> None:
-    """Makes each flag one word of the search index, so that `--faults` does not find every "faults"."""
+def adjust_index(index_file: Path) -> None:
+    """Makes each flag one word, so that `--faults` does not find every "faults", and ranks the first pages higher."""
     index = json.loads(index_file.read_text("utf-8"))
     for section in index["docs"]:
         words = " ".join(sorted({flag.lstrip("-") for flag in FLAG.findall(section["text"])}))
         section["text"] = FLAG.sub(lambda flag: flag[0].replace("-", FLAG_HYPHEN), section["text"]) + " " + words
+        if section["location"].startswith(FIRST_PAGES):
+            section["boost"] = 1.5
     index_file.write_text(json.dumps(index), "utf-8")
 
 
@@ -191,7 +194,7 @@ def build(manual: Path) -> None:
         settings = Path(temporary, "mkdocs.yml")
         settings.write_text(json.dumps(mkdocs_settings(manual, pages)))
         subprocess.run(["mkdocs", "build", "--quiet", "--config-file", settings], check=True)
-    index_flags(manual / "search/search_index.json")
+    adjust_index(manual / "search/search_index.json")
     (manual / "404.html").unlink()  # its links work only at the root of a host
     # The manual is in English, and its readers do not debug the theme.
     shutil.rmtree(manual / "assets/javascripts/lunr", ignore_errors=True)
