@@ -22,7 +22,7 @@ FENCE = re.compile(r"^( *)```(\w*)[^\n]*\n(.*?)^ *```$", re.MULTILINE | re.DOTAL
 NEIGHBORS = {"../index.html", "../play.html", "../playground.html", "../licenses.txt"}
 FLAG = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
 FLAG_HYPHEN = "\N{NON-BREAKING HYPHEN}"
-FIRST_PAGES = ("tutorial.html", "try.html")  # a new user starts with these
+INTRODUCTIONS = ("tutorial.html", "try.html")
 LEXERS = {"jsonc": "json"}  # Pygments' names, where they differ from GitHub's
 
 
@@ -174,13 +174,16 @@ def mkdocs_settings(manual: Path, pages: list[Path]) -> dict[str, object]:
 
 
 def adjust_index(index_file: Path) -> None:
-    """Makes each flag one word, so that `--faults` does not find every "faults", and ranks the first pages higher."""
+    """Makes each flag one word of the search index, so that `--faults` does not find every "faults".
+
+    It also ranks the introductions higher.
+    """
     index = json.loads(index_file.read_text("utf-8"))
     for section in index["docs"]:
         words = " ".join(sorted({flag.lstrip("-") for flag in FLAG.findall(section["text"])}))
         section["text"] = FLAG.sub(lambda flag: flag[0].replace("-", FLAG_HYPHEN), section["text"]) + " " + words
-        if section["location"].startswith(FIRST_PAGES):
-            section["boost"] = 1.5
+        if section["location"].startswith(INTRODUCTIONS):
+            section["boost"] = 1.5  # Debian 12's theme ignores this
     index_file.write_text(json.dumps(index), "utf-8")
 
 

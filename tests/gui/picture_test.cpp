@@ -1,18 +1,20 @@
 // Pictures of the views, compared with approved ones. Drawn by EGL without a display. The comparison
-// tolerates another driver's rounding, and a change in at most 0.2% of the picture. Releases of the font
-// differ in their letters' widths, so text may shift a little if the font is not the approved one.
+// tolerates another driver's rounding, and a change in at most 0.2% of the picture. The pictures were
+// approved with Debian 12's release of the font Inter. Other releases have other letter widths, so with
+// those, text may shift a little, and no picture can be approved.
 //
 // To approve new ones: ACKBOARD_APPROVE=1 ackboard_gui_tests "[picture]"
 #include "gui/app/picture.hpp"
 
 #include <imgui.h>
 #include <png.h>
+#define XXH_INLINE_ALL
+#include <xxhash.h>
 
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <vector>
 
 #include "tests/gui/driver.hpp"
@@ -25,6 +27,13 @@ namespace {
 
 constexpr int kFarOff = 48;            // of 255, in any channel
 constexpr double kMostFarOff = 0.002;  // the share of pixels that may be far off
+constexpr XXH64_hash_t kApprovedFont = 0xB9C1ECF5DA6EA76C;
+
+XXH64_hash_t hash_of_font() {
+  const std::string font = testing::file_text(ACKBOARD_FONT_DIR "/Inter-Regular.otf");
+  REQUIRE_FALSE(font.empty());
+  return XXH3_64bits(font.data(), font.size());
+}
 
 struct Picture {
   std::size_t width = 0, height = 0;
@@ -41,7 +50,7 @@ Picture read_picture(const std::filesystem::path& file) {
   return picture;
 }
 
-// Whether a pixel's color is far from all that are within `reach` pixels of it in the other picture.
+// Whether a pixel's color is far outside the range of colors within `reach` pixels in the other picture.
 bool is_far_from_neighbors(const Picture& one, const Picture& other, std::size_t pixel, std::size_t reach) {
   const std::size_t x = pixel % one.width, y = pixel / one.width;
   for (std::size_t channel = 0; channel < 3; ++channel) {
@@ -80,15 +89,14 @@ void check_picture(Player& player, int width, int height, const std::string& nam
   const auto drawn = folder.path() / "drawn.png";
   const std::string fault = write_picture(player, width, height, drawn);
   if (!fault.empty()) SKIP_TEST("no picture can be drawn here: " << fault);
-  const std::string approved_font = testing::source_path("tests/gui/golden/font.sha256");
   if (std::getenv("ACKBOARD_APPROVE") != nullptr) {
-    std::ofstream(approved_font) << ACKBOARD_FONT_HASH "\n";
+    REQUIRE(hash_of_font() == kApprovedFont);
     std::filesystem::create_directories(approved.parent_path());
     std::filesystem::copy_file(drawn, approved, std::filesystem::copy_options::overwrite_existing);
   }
   INFO("drawn differs from approved: " << approved);
-  const bool has_approved_font = testing::file_text(approved_font).starts_with(ACKBOARD_FONT_HASH);
-  const auto reach = static_cast<std::size_t>(has_approved_font ? 0 : std::ceil(player.ui.scale));
+  const auto reach =
+      static_cast<std::size_t>(hash_of_font() == kApprovedFont ? 0 : std::ceil(player.ui.scale));
   CHECK(share_far_off(read_picture(approved), read_picture(drawn), reach) <= kMostFarOff);
 }
 
