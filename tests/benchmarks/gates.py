@@ -1,5 +1,5 @@
 #!/usr/bin/env -S python3 -B
-"""Times trials with `--quick --jobs 1` beside an older release, one at a time. See docs/performance.md."""
+"""Times trials with `--quick --jobs 1` beside another build, one at a time. See docs/performance.md."""
 import argparse
 import os
 import re
@@ -29,7 +29,7 @@ class Cost(NamedTuple):
     processor_seconds: float  # with the consumer and the servers
     own_seconds: float  # the processor time of Ackboard itself
     statements: int  # only shop.py counts them, and only on request
-    starts: str  # an older release does not tell
+    starts: str
 
     def __str__(self):
         return f"{self.seconds:.0f} s" + (f" and {self.starts} starts" if self.starts else "")
@@ -61,8 +61,8 @@ def measure(program, folder, words, programs=Path(sys.prefix), counts=False, fai
                     output.rpartition(" starts of your consumer")[0].rpartition(" ")[2])
 
 
-def print_ratio(title, new, old, target):
-    print(f"try, {title}: {new}, older {old}, ratio {new.seconds / old.seconds:.2f} (target {target})", flush=True)
+def print_ratio(title, new, old):
+    print(f"try, {title}: {new}, other {old}, ratio {new.seconds / old.seconds:.2f}", flush=True)
 
 
 def install_workers():
@@ -72,30 +72,30 @@ def install_workers():
 
 def store(options):
     programs = install_workers()
-    old, new = (measure(each, "large", "store.json", programs) for each in (options.older, options.program))
-    print_ratio("a Django store with a worker", new, old, "1, aiming at 0.7")
+    old, new = (measure(each, "large", "store.json", programs) for each in (options.other, options.program))
+    print_ratio("a Django store with a worker", new, old)
 
 
 def shop(options):
-    old, new = (measure(each, "large", "shop.json") for each in (options.older, options.program))
-    print_ratio("shop.py", new, old, 1)
-    print_ratio("shop.py with --parallel 2", measure(options.program, "large", "shop.json --parallel 2"), old, 0.65)
+    old, new = (measure(each, "large", "shop.json") for each in (options.other, options.program))
+    print_ratio("shop.py", new, old)
+    print_ratio("shop.py with --parallel 2", measure(options.program, "large", "shop.json --parallel 2"), old)
 
 
 def statements(options):
     words = "shop.json --skip kill,twin,replica,race,cross,related,second,late,early"
     old, new = (measure(each, "large", words, counts=True, START="0", ORM="0")
-                for each in (options.older, options.program))
+                for each in (options.other, options.program))
     old_time, new_time = (1e6 * each.own_seconds / each.statements for each in (old, new))
-    print(f"try, own processor time for each statement: {new_time:.0f} us, older {old_time:.0f} us, "
-          f"ratio {new_time / old_time:.2f} (target 1)", flush=True)
+    print(f"try, own processor time for each statement: {new_time:.0f} us, other {old_time:.0f} us, "
+          f"ratio {new_time / old_time:.2f}", flush=True)
 
 
 def dj_stripe(options):
     subprocess.run([TESTS / "corpus/install.sh", CORPUS, "dj-stripe"], check=True)
     old, new = (measure(each, "corpus/dj-stripe", "trial.json --secret whsec_test", CORPUS / "dj-stripe")
-                for each in (options.older, options.program))
-    print_ratio("dj-stripe", new, old, "1, 20 starts")
+                for each in (options.other, options.program))
+    print_ratio("dj-stripe (target 20 starts)", new, old)
 
 
 def queues(options):
@@ -110,24 +110,23 @@ def queues(options):
 def worker_pair(options, words, **more):
     programs = install_workers()
     return [measure(each, "job_workers", words, programs, PYTHONPATH=".", **more)
-            for each in (options.program, options.older)]
+            for each in (options.program, options.other)]
 
 
 def horizon(options):
     words = f"{TABLE} --fault 'kill before the commit of job 1' -- python3 table_worker.py"
     new, old = (each.processor_seconds for each in worker_pair(options, words, fails=True, LEASE="1 year"))
-    print(f"try, processor time for a lost job: {new:.1f} s, older {old:.1f} s, ratio {new / old:.2f} (target 0.4)",
-          flush=True)
+    print(f"try, processor time for a lost job: {new:.1f} s, other {old:.1f} s, ratio {new / old:.2f}", flush=True)
 
 
 def saq(options):
     words = f"{REDIS} --enqueue 'python3 saq_app.py {{id}}' -- saq saq_app.settings"
-    print_ratio("a broken SAQ worker", *worker_pair(options, words, fails=True, LATE="1"), 0.3)
+    print_ratio("a broken SAQ worker", *worker_pair(options, words, fails=True, LATE="1"))
 
 
 def rq(options):
     words = f"{REDIS} --enqueue 'python3 rq_app.py {{id}}' -- rq worker --url redis://127.0.0.1:{{redis_port}}"
-    print_ratio("an RQ worker", *worker_pair(options, words), "1, aiming at 0.7")
+    print_ratio("an RQ worker", *worker_pair(options, words))
 
 
 def loop(options):
@@ -141,7 +140,7 @@ def main():
     rows = {row.__name__: row for row in (horizon, saq, rq, store, shop, statements, dj_stripe, queues, loop)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=os.path.abspath)
-    parser.add_argument("older", type=os.path.abspath)
+    parser.add_argument("other", type=os.path.abspath)
     parser.add_argument("--only", nargs="+", choices=rows, default=rows, help="the rows to measure")
     options = parser.parse_args()
     for name in options.only:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints the processor time of commands on large inputs, beside an older release. See docs/performance.md."""
+"""Prints the processor time of commands on large inputs, beside another build. See docs/performance.md."""
 import argparse
 import json
 import os
@@ -26,30 +26,31 @@ def output(*command):
     return subprocess.run(command, capture_output=True, text=True, check=False).stdout
 
 
-def report(work, pair, target, repeat):
+def report(work, pair, repeat, target=""):
     """`pair` has two commands with their outcomes. Each time is the least of `repeat` alternating runs."""
     rounds = [[measure(*each) for each in pair] for _ in range(repeat)]
     own, other = (min(runs) for runs in zip(*rounds))
     print(f"{work}: {own.seconds:.2f} s, {own.megabytes:.0f} MiB, against {other.seconds:.2f} s, "
-          f"{other.megabytes:.0f} MiB, ratio {own.seconds / other.seconds:.2f} (target {target})")
+          f"{other.megabytes:.0f} MiB, ratio {own.seconds / other.seconds:.2f}"
+          + (f" (target {target})" if target else ""))
 
 
-def beside_older(options, work, words, outcome, target, repeat=1):
-    report(work, [([program, *words], outcome) for program in (options.program, options.older)], target, repeat)
+def beside_other(options, work, words, outcome, repeat=1, target=""):
+    report(work, [([program, *words], outcome) for program in (options.program, options.other)], repeat, target)
 
 
 def payments(options):
-    beside_older(options, "run, a million payments", [*MILLION, "--set", "goals.completion_time=< 1 d"], "pass",
-                 "0.7, 64 MiB", repeat=5)
-    beside_older(options, "run, two producers and dead letters", ["run", write("two.json", two_producers())], "pass",
-                 "0.8, half the memory", repeat=5)
-    beside_older(options, "run, a missed time goal", MILLION, "fail", 0.5, repeat=2)
+    beside_other(options, "run, a million payments", [*MILLION, "--set", "goals.completion_time=< 1 d"], "pass",
+                 repeat=5, target="64 MiB")
+    beside_other(options, "run, two producers and dead letters", ["run", write("two.json", two_producers())], "pass",
+                 repeat=5)
+    beside_other(options, "run, a missed time goal", MILLION, "fail", repeat=2)
 
 
 def checkout(options):
     for command, variant in (("search", "correct"), ("fix", "no-refund")):
-        beside_older(options, f"{command}, checkout", [command, CHECKOUT, "--variant", variant, "--threads", "1"],
-                     "pass", 0.7)
+        beside_other(options, f"{command}, checkout", [command, CHECKOUT, "--variant", variant, "--threads", "1"],
+                     "pass")
 
 
 def wide_board():
@@ -57,21 +58,22 @@ def wide_board():
 
 
 def wide(options):
-    beside_older(options, "search, 81 parts", ["search", *wide_board(), "--threads", "1"], "pass", 0.35)
+    beside_other(options, "search, 81 parts", ["search", *wide_board(), "--threads", "1"], "pass")
 
 
 def page(options):
-    beside_older(options, "page, 81 parts", ["page", *wide_board(), "--single", "page.html"], "pass", 0.1)
+    beside_other(options, "page, 81 parts", ["page", *wide_board(), "--single", "page.html"], "pass")
 
 
 def folder(options):
     for number in range(10):
         write(f"designs/s{number}.json", shop(jobs=200 + number, keyed=False))
-    beside_older(options, "run, a failing folder", ["run", "designs"], "fail", 0.15)
+    beside_other(options, "run, a failing folder", ["run", "designs"], "fail")
     runs = [options.program, "run", "designs", "--format", "json"]
     pathlib.Path("known.json").write_text(output(*runs))
     known = [options.program, "run", "designs", "--baseline", "known.json", "--fail-on", "regression", "--quiet"]
-    report("run, that folder under its baseline, against its JSON", [(known, "pass"), (runs, "fail")], 1, repeat=5)
+    report("run, that folder under its baseline, against its JSON",
+           [(known, "pass"), (runs, "fail")], repeat=5, target=1)
 
 
 def imports(options):
@@ -80,7 +82,7 @@ def imports(options):
         command = [options.program, "import", write(f"stack{queues}.json", stack(queues))]
         output(*command, "--out", f"made{queues}")
         checks.append(([*command, "--check", f"made{queues}"], "pass"))
-    report("import --check, 1,200 queues against 120", checks, 15, repeat=3)
+    report("import --check, 1,200 queues against 120", checks, repeat=3, target=15)
 
 
 def codes(options):
@@ -90,14 +92,14 @@ def codes(options):
     for count in (30, 3):
         pathlib.Path(f"class{count}.txt").write_text(code * count)
         lists.append(([options.program, "levels", "check", "--codes", f"class{count}.txt"], "pass"))
-    report("levels check, 30 equal codes against 3", lists, 1.5, repeat=3)
+    report("levels check, 30 equal codes against 3", lists, repeat=3, target=1.5)
 
 
 def main():
     rows = {row.__name__: row for row in (payments, checkout, folder, imports, codes, page, wide)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=os.path.abspath)
-    parser.add_argument("older", type=os.path.abspath)
+    parser.add_argument("other", type=os.path.abspath)
     parser.add_argument("--only", nargs="+", choices=rows, default=rows, help="the rows to measure")
     options = parser.parse_args()
     sys.stdout.reconfigure(line_buffering=True)

@@ -1,5 +1,5 @@
 #!/usr/bin/env -S python3 -B
-"""Times `ackboard try` against an older release, one trial at a time, and counts the starts of the consumer."""
+"""Times `ackboard try` against another build, one trial at a time, and counts the starts of the consumer."""
 import argparse
 import os
 import statistics
@@ -30,7 +30,7 @@ def script(path, *options):
     return lambda site: [*options, "--", "python3", str(ROOT / path)]
 
 
-# Each function returns the arguments of a trial. Older releases need a charge or a named effect.
+# Each function returns the arguments of a trial.
 PASSING = {
     "webhook-sqlite": script("examples/webhook_mended.py", "--webhook", "/webhook", "--env", "SHOP_DB=shop.db"),
     "webhook-postgres": known("inbox"),
@@ -72,7 +72,7 @@ def counting_starts(words, log, delay):
 class Benchmark(Servers):
     def __init__(self, arguments):
         super().__init__()
-        self.programs, self.handlers = (arguments.older, arguments.program), arguments.handlers
+        self.programs, self.handlers = (arguments.other, arguments.program), arguments.handlers
         self.folder = Path(self.enter_context(tempfile.TemporaryDirectory(prefix="trials-")))
 
     def measure(self, program, deploy, *options, delay=0, expected=None):
@@ -97,7 +97,7 @@ class Benchmark(Servers):
     def redelivery(self, name):
         for case in SLOW.values():
             old, new = self.measure_both(known(case + ":bug"), "--fail-fast", expected=FAIL)
-            print(f"try, first failure on any {name}, {case}: {new}, older {old}", flush=True)
+            print(f"try, first failure on any {name}, {case}: {new}, other {old}", flush=True)
 
     def generated(self, name):
         consumer, pairs = deployment.install(self.folder), []
@@ -112,7 +112,7 @@ class Benchmark(Servers):
                                               "--fail-fast"))
             both_fail = costs[-1].status == FAIL
             pairs += [costs] if both_fail else []
-            print(f"handler {number}:", f"{costs[1]}, older {costs[0]}" if both_fail else "left out", file=sys.stderr)
+            print(f"handler {number}:", f"{costs[1]}, other {costs[0]}" if both_fail else "left out", file=sys.stderr)
         if not pairs:
             sys.exit("no handler fails with both programs; choose others with --handlers")
         old, new = (Cost(*map(statistics.median, zip(*costs))) for costs in zip(*pairs))
@@ -138,7 +138,7 @@ class Benchmark(Servers):
 
 
 def print_row(title, old, new):
-    print(f"try, {title}: {new}, older {old}, ratio {new.seconds / old.seconds:.2f}", flush=True)
+    print(f"try, {title}: {new}, other {old}, ratio {new.seconds / old.seconds:.2f}", flush=True)
 
 
 ROWS = {"redelivery": Benchmark.redelivery, "generated": Benchmark.generated, **dict.fromkeys(QUICK, Benchmark.quick),
@@ -148,7 +148,7 @@ ROWS = {"redelivery": Benchmark.redelivery, "generated": Benchmark.generated, **
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=existing_path)
-    parser.add_argument("older", type=existing_path)
+    parser.add_argument("other", type=existing_path)
     parser.add_argument("--only", choices=ROWS, action="append")
     parser.add_argument("--handlers", type=int, nargs="+", default=range(40), metavar="NUMBER",
                         help="generated handlers to choose from (default: the first 40)")

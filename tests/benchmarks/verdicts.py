@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints how long users wait for a verdict, beside an older release. See docs/performance.md."""
+"""Prints how long users wait for a verdict, beside another build. See docs/performance.md."""
 import argparse
 import collections
 import json
@@ -28,25 +28,25 @@ def measure(command, outcome):
 
 
 def compare(options, words, outcome):
-    new, old = (measure([program, *words], outcome) for program in (options.program, options.older))
-    return (f"{new.seconds:.1f} s, {new.megabytes:.0f} MB, older {old.seconds:.1f} s, "
+    new, old = (measure([program, *words], outcome) for program in (options.program, options.other))
+    return (f"{new.seconds:.1f} s, {new.megabytes:.0f} MB, other {old.seconds:.1f} s, "
             f"ratio {new.seconds / old.seconds:.2f}")
 
 
 def counterexample(options):
     words = ["search", CHECKOUT, "--variant", "no-refund", "--threads", "1"]
-    print(f"search, checkout without refund: {compare(options, words, 'fail')} (target 1)")
+    print(f"search, checkout without refund: {compare(options, words, 'fail')}")
 
 
 def advice(options):
     file = ROOT / "tests/data/findings/model/lambda-kafka.json"
-    print(f"run, with its advice: {compare(options, ['run', file, '--set', 'until=1min'], 'fail')} (target 1)")
+    print(f"run, with its advice: {compare(options, ['run', file, '--set', 'until=1min'], 'fail')}")
 
 
 def templates(options):
     for file in sorted(ROOT.glob("scenarios/designs/*.json")):
-        if subprocess.run([options.older, "check", file], capture_output=True).returncode == 0:
-            print(f"search, {file.stem}: {compare(options, ['search', file, '--threads', '1'], 'pass')} (target 1)")
+        if subprocess.run([options.other, "check", file], capture_output=True).returncode == 0:
+            print(f"search, {file.stem}: {compare(options, ['search', file, '--threads', '1'], 'pass')}")
 
 
 def loop(options):
@@ -54,7 +54,7 @@ def loop(options):
         short, long = (measure([program, "run", HERE / "kafka-timeout-loop.json", "--set", f"until={hours}h"], "fail")
                        for hours in (3, 12))
         return f"{short.seconds:.2f} s and {long.seconds:.2f} s, factor {long.seconds / short.seconds:.1f}"
-    print(f"run, 3 h and 12 h of a timeout loop: {growth(options.program)}, older {growth(options.older)} (target 4)")
+    print(f"run, 3 h and 12 h of a timeout loop: {growth(options.program)}, other {growth(options.other)} (target 4)")
 
 
 def playground(options):
@@ -73,14 +73,14 @@ def playground(options):
 
 
 def trials(options):
-    subprocess.run(["python3", HERE / "trials.py", options.program, options.older], check=True)
+    subprocess.run(["python3", HERE / "trials.py", options.program, options.other], check=True)
 
 
 def main():
     rows = {row.__name__: row for row in (counterexample, advice, templates, loop, playground, trials)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=os.path.abspath)
-    parser.add_argument("older", type=os.path.abspath)
+    parser.add_argument("other", type=os.path.abspath)
     parser.add_argument("--only", nargs="+", choices=rows, default=rows, help="the rows to measure")
     parser.add_argument("--site", type=pathlib.Path, default=ROOT / "build/web/site")
     options = parser.parse_args()
