@@ -6,12 +6,14 @@ if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
   set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "Flags of a release build")
 endif()
 
-project(Ackboard VERSION 0.3.0 LANGUAGES CXX
+project(Ackboard VERSION 0.4.0 LANGUAGES CXX
         DESCRIPTION "A deterministic simulator of at-least-once message delivery")
 
-# Emscripten and the cross compiler for ARM64 come from Debian, which has older releases.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
-  message(FATAL_ERROR "Ackboard needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+if(NOT ackboard_oldest_gcc)  # cmake/linux_arm64.cmake names its own
+  set(ackboard_oldest_gcc 16)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS ackboard_oldest_gcc)
+  message(FATAL_ERROR "Ackboard needs GCC ${ackboard_oldest_gcc} or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
                       "docs/install.md shows how to get it. Then configure a new build folder.")
 endif()
 

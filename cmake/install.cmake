@@ -49,7 +49,7 @@ set(CPACK_PRE_BUILD_SCRIPTS "${CMAKE_CURRENT_LIST_DIR}/package_notices.cmake")
 set(CPACK_ACKBOARD_DOCUMENTS "${documents}")
 set(CPACK_ACKBOARD_NOTICES "${PROJECT_BINARY_DIR}/licenses.txt")  # package/pack.py reads it too
 if(ACKBOARD_STATIC)
-  set(CPACK_ACKBOARD_NOTICE_ARGUMENTS static --compiler "${CMAKE_CXX_COMPILER}" --docs "${CMAKE_FIND_ROOT_PATH}/usr/share/doc")
+  set(CPACK_ACKBOARD_NOTICE_ARGUMENTS static --compiler "${CMAKE_CXX_COMPILER}" --sysroot=${CMAKE_SYSROOT})
   configure_file(package/npm/package.json.in package.json @ONLY)  # for package/pack.py
   set(CPACK_GENERATOR TGZ)
   string(TOLOWER "${CMAKE_SYSTEM_NAME}-${CMAKE_SYSTEM_PROCESSOR}" system)

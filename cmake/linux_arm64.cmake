@@ -1,13 +1,19 @@
-# The toolchain of the preset `static-arm64`: Debian's cross compiler, and the libraries that package/arm64-libraries.sh unpacks.
+# The toolchain of the preset `static-arm64`, which `./dev setup arm64` installs: conda-forge's cross compiler, and Debian's
+# libraries. The C library is Debian's too, because the other libraries may need a newer one than the compiler brings.
+get_filename_component(tools "${CMAKE_CURRENT_LIST_DIR}/../build" ABSOLUTE)
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
-set(CMAKE_CXX_COMPILER aarch64-linux-gnu-g++)
+set(CMAKE_CXX_COMPILER "${tools}/arm64-compiler/bin/aarch64-conda-linux-gnu-g++")
+set(ackboard_oldest_gcc 15)
 set(CMAKE_CROSSCOMPILING_EMULATOR qemu-aarch64)
 
-get_filename_component(CMAKE_FIND_ROOT_PATH "${CMAKE_CURRENT_LIST_DIR}/../build/arm64-libraries" ABSOLUTE)
+set(CMAKE_SYSROOT "${tools}/arm64-libraries")
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
 set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)
 set(CMAKE_FIND_ROOT_PATH_MODE_INCLUDE ONLY)
 set(CMAKE_FIND_ROOT_PATH_MODE_PACKAGE ONLY)
-# OpenSSL's configuration header is specific to the processor.
-set(CMAKE_CXX_STANDARD_INCLUDE_DIRECTORIES "${CMAKE_FIND_ROOT_PATH}/usr/include/aarch64-linux-gnu")
+
+# Neither this compiler nor its linker knows Debian's folders for each processor. A static link needs only -B to find them.
+set(CMAKE_LIBRARY_ARCHITECTURE aarch64-linux-gnu)
+set(CMAKE_CXX_FLAGS_INIT "-idirafter =/usr/include/aarch64-linux-gnu \"-B${CMAKE_SYSROOT}/usr/lib/aarch64-linux-gnu\"")
+set(CMAKE_EXE_LINKER_FLAGS_INIT -static)

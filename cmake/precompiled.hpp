@@ -6,13 +6,16 @@
 #include <atomic>
 #include <charconv>
 #include <chrono>
+#include <expected>
 #include <filesystem>
+#include <format>
 #include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <sstream>

@@ -1,6 +1,6 @@
 # The functions with which each folder declares its targets.
 
-# A build folder keeps its first choice. Otherwise a package that brings ccache, such as Emscripten, would rebuild everything.
+# A build folder keeps its first choice. Otherwise installing ccache would rebuild everything.
 if(NOT DEFINED CCACHE_PROGRAM)
   find_program(CCACHE_PROGRAM ccache)
 endif()
@@ -38,19 +38,15 @@ function(ackboard_target target)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 22)
     target_compile_options(${target} PRIVATE -Wno-c2y-extensions)
   endif()
-  # g++ 12, the cross compiler for ARM64, reports false overlaps and uninitialized values
-  # in std::string and std::variant (bugs 105329, 105593, 105651).
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-    target_compile_options(${target} PRIVATE -Wno-restrict -Wno-array-bounds -Wno-maybe-uninitialized)
-  endif()
 endfunction()
 
-# ackboard_library(NAME [SOURCES GLOB...] [EXCEPT GLOB...] [LINK LIBRARY...] [OPTIMIZE FLAG...])
+# ackboard_library(NAME [SOURCES GLOB...] [EXCEPT GLOB...] [LINK LIBRARY...] [OPTIMIZE FLAG...] [PRECOMPILE HEADER...])
 #
 # Adds the static library ackboard_NAME. A glob also matches in subfolders, and the default is *.cpp.
 # OPTIMIZE replaces the build's optimization level. Such a library cannot use the shared precompiled header.
+# PRECOMPILE gives the library a precompiled header of its own.
 function(ackboard_library name)
-  cmake_parse_arguments(ARG "" "" "SOURCES;EXCEPT;LINK;OPTIMIZE" ${ARGN})
+  cmake_parse_arguments(ARG "" "" "SOURCES;EXCEPT;LINK;OPTIMIZE;PRECOMPILE" ${ARGN})
   if(NOT ARG_SOURCES)
     set(ARG_SOURCES *.cpp)
   endif()
@@ -64,6 +60,8 @@ function(ackboard_library name)
   target_link_libraries(ackboard_${name} PUBLIC ${ARG_LINK})
   if(ARG_OPTIMIZE)
     target_compile_options(ackboard_${name} PRIVATE ${ARG_OPTIMIZE})
+  elseif(ARG_PRECOMPILE)
+    target_precompile_headers(ackboard_${name} PRIVATE ${ARG_PRECOMPILE})
   elseif(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
     target_precompile_headers(ackboard_${name} REUSE_FROM ackboard_precompiled)
   endif()

@@ -98,8 +98,8 @@ const ProductTerms& terms_of_broker(const Part& broker) {
   const auto& product = std::any_cast<const BrokerParams&>(broker.params).product;
   if (!product) return kProductTerms.front();
   const std::string_view name = queue_product_names()[static_cast<std::size_t>(*product)];
-  const auto* found = std::find_if(kProductTerms.begin() + 1, kProductTerms.end(),
-                                   [name](const ProductTerms& row) { return name.starts_with(row.family); });
+  const auto found = std::find_if(kProductTerms.begin() + 1, kProductTerms.end(),
+                                  [name](const ProductTerms& row) { return name.starts_with(row.family); });
   return found != kProductTerms.end() ? *found : kProductTerms.front();
 }
 

@@ -23,14 +23,17 @@ TRY = BOOST | ZLIB | {"OpenSSL": "libssl-dev", "SQLite": "libsqlite3-dev", "Snap
 PLAYER = BOOST | ZLIB | {"Dear ImGui": "libimgui-dev", "stb": "libstb-dev"}  # stb is a part of Dear ImGui
 WINDOW = {"GLFW": "libglfw3-dev", "libpng": "libpng-dev", "libglvnd": "libgl-dev"}
 NATIVE = {"GNU C Library": "libc6-dev", "libstdc++ and libgcc": "libstdc++-*-dev"}
-WASM = {"Emscripten, with musl, libc++ and compiler-rt": "emscripten"}
 PAGES = {"Inter": "fonts-inter", "DejaVu fonts": "fonts-dejavu-core", "Material for MkDocs": "mkdocs-material"}
 PRODUCTS = {
     "static": ENGINE | COMMAND | TRY | NATIVE,
     "deb": ENGINE | COMMAND | TRY | PLAYER | WINDOW | NATIVE,
-    "node": ENGINE | COMMAND | BOOST | WASM,
-    "site": ENGINE | PLAYER | WASM | PAGES,
+    "node": ENGINE | COMMAND | BOOST,
+    "site": ENGINE | PLAYER | PAGES,
 }
+# These products are WebAssembly. Emscripten links its own libraries into them, and has their notices in its folder.
+WASM_PRODUCTS = {"node", "site"}
+WASM = {"Emscripten": "LICENSE", "musl": "system/lib/libc/musl/COPYRIGHT",
+        "LLVM's libc++, libc++abi, libunwind and compiler-rt": "system/lib/libcxx/LICENSE.TXT"}
 # Debian's copyright files omit these parts.
 CREDITS = {
     "Dear ImGui": "It embeds the font ProggyClean, Copyright (c) 2004, 2005 Tristan Grimmer, under the MIT license.\n",
@@ -81,10 +84,12 @@ def cited_licenses(notices: list[Notice]) -> list[Notice]:
     return [(f"common-licenses/{file.name}", file.read_text("utf-8")) for file in sorted(files)]
 
 
-def libc_origin(compiler: str) -> str:
+def libc_origin(compiler: str, sysroot: str) -> str:
     def output(*command: str) -> str:
         return subprocess.check_output(command, text=True).strip()
 
+    if sysroot:
+        return "the package " + Path(sysroot, "libc.txt").read_text("utf-8")
     archive = os.path.realpath(output(compiler, "-print-file-name=libc.a"))
     try:
         package = output("dpkg-query", "--search", archive).partition(": ")[0]
@@ -98,17 +103,23 @@ def main() -> None:
     parser.add_argument("product", choices=PRODUCTS)
     parser.add_argument("--out", type=Path, required=True)
     parser.add_argument("--npm", type=Path, nargs="+", default=[], help="projects whose packages are bundled")
-    parser.add_argument("--docs", default="", help="a folder to search before /usr/share/doc, in a cross build")
+    parser.add_argument("--emscripten", type=Path, help="the folder of emcc.py, for a product that is WebAssembly")
+    parser.add_argument("--sysroot", default="", help="the folder that arm64-libraries.sh filled, in a cross build")
     parser.add_argument("--compiler", default="c++", help="the compiler that linked the static program")
     arguments = parser.parse_args()
-    folders = [Path(each) for each in (os.environ.get("ACKBOARD_NOTICES"), arguments.docs, "/usr/share/doc") if each]
+    places = (os.environ.get("ACKBOARD_NOTICES"), f"{arguments.sysroot}/usr/share/doc", "/usr/share/doc")
+    folders = [Path(each) for each in places if each]
 
     notices = [("Ackboard", (ROOT / "LICENSE").read_text("utf-8"))]
     notices += [debian_notice(name, package, folders) for name, package in PRODUCTS[arguments.product].items()]
+    if arguments.product in WASM_PRODUCTS:
+        if not arguments.emscripten:
+            parser.error(f"{arguments.product} needs --emscripten")
+        notices += [(name, (arguments.emscripten / file).read_text("utf-8")) for name, file in WASM.items()]
     notices += [notice for project in arguments.npm for notice in npm_notices(project)]
     text = INTRODUCTION
     if arguments.product == "static":
-        text += RELINKING.format(origin=libc_origin(arguments.compiler))
+        text += RELINKING.format(origin=libc_origin(arguments.compiler, arguments.sysroot))
     text += "".join(f"\n\n==== {title} ====\n\n{body.rstrip()}\n" for title, body in notices + cited_licenses(notices))
     # A static file server often names no encoding, so a browser needs the byte order mark.
     arguments.out.write_text(text, "utf-8-sig" if arguments.product == "site" else "utf-8")

@@ -7,8 +7,7 @@ set(setup *_params.cpp faults/*.cpp board.cpp entry.cpp handler.cpp protocols.cp
 ackboard_library(sim_setup SOURCES ${setup} LINK ackboard_headers)
 
 if(ACKBOARD_FOR_NODE)
-  # Without bulk memory, each large copy calls JavaScript.
-  set(speed -O3 -UXXH_NO_INLINE_HINTS -mbulk-memory -msign-ext)
+  set(speed -O3 -UXXH_NO_INLINE_HINTS)
 elseif(EMSCRIPTEN)
   set(speed -Os)
 else()

@@ -1,7 +1,6 @@
-# The packages keep the optimization level that the tests run with. The cross compiler for ARM64 miscompiles some coroutines.
 ackboard_library(try EXCEPT process/clock/preload/*.cpp protection/preload/*.cpp
                  LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers SQLite3::SQLite3
-                 OPTIMIZE $<$<CONFIG:Release>:-Og>)
+                 PRECOMPILE <utility> <boost/asio.hpp> <boost/algorithm/string.hpp> <cmake/precompiled.hpp>)
 target_link_libraries(ackboard_try PRIVATE ${ackboard_codecs} yaml::yaml)
 # Many indices depend on what a consumer does. One that is out of range must abort, not decide a verdict.
 target_compile_definitions(ackboard_try PRIVATE _GLIBCXX_ASSERTIONS)
@@ -44,8 +43,6 @@ endif()
 ackboard_unity_groups(ackboard_try
   "core/(compare|guess)" "core/(judge|plan)|diagnosis" division|secrets|model|locations drive|live process protection
   "services/(aws|mongodb|mock|smtp)" "services/(mysql|postgres|sql)" services "sources/(kafka|rabbitmq|sqs)" sources)
-target_precompile_headers(ackboard_try PRIVATE <utility> <boost/asio.hpp> <boost/algorithm/string.hpp>
-                          <cmake/precompiled.hpp>)
 
 # In a unity build, g++ warns that the lambdas in a coroutine's frame have no linkage.
 target_compile_options(ackboard_try PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)

@@ -23,8 +23,8 @@ constexpr std::array kMeanings{
 };
 
 std::size_t rank(ExitStatus status) {
-  const auto* place = std::find_if(kMeanings.begin(), kMeanings.end(),
-                                   [&](const ExitMeaning& row) { return row.status == status; });
+  const auto place = std::find_if(kMeanings.begin(), kMeanings.end(),
+                                  [&](const ExitMeaning& row) { return row.status == status; });
   return static_cast<std::size_t>(place - kMeanings.begin());
 }
 

@@ -1,19 +1,16 @@
-# Debian's Emscripten does not find Debian's Node packages by itself.
-set_property(GLOBAL PROPERTY RULE_LAUNCH_LINK "${CMAKE_COMMAND} -E env NODE_PATH=/usr/share/nodejs:/usr/lib/nodejs")
-
-set(write_notices "${PROJECT_SOURCE_DIR}/package/notices.py")
+set(write_notices "${PROJECT_SOURCE_DIR}/package/notices.py" --emscripten "${EMSCRIPTEN_ROOT_PATH}")
 
 # The preset `node` builds the whole command as an npm package, in build/node/npm.
 if(ACKBOARD_FOR_NODE)
   set(package "${PROJECT_BINARY_DIR}/npm")
   target_link_options(ackboard PRIVATE -sNODERAWFS=1 -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=4GB -sENVIRONMENT=node -sEXIT_RUNTIME=1
-    -sMODULARIZE=1 -sEXPORTED_RUNTIME_METHODS=ENV,FS -sTOTAL_STACK=8MB)
+    -sMODULARIZE=1 -sEXPORTED_RUNTIME_METHODS=ENV,FS -sSTACK_SIZE=8MB)
   set_target_properties(ackboard PROPERTIES OUTPUT_NAME engine RUNTIME_OUTPUT_DIRECTORY "${package}")
   configure_file("${PROJECT_SOURCE_DIR}/package/npm/package.json.in" "${package}/package.json" @ONLY)
   foreach(file package/npm/ackboard.cjs package/npm/README.md LICENSE)
     configure_file("${PROJECT_SOURCE_DIR}/${file}" "${package}" COPYONLY)
   endforeach()
-  add_custom_target(notices COMMAND "${write_notices}" node --out "${package}/licenses.txt" VERBATIM)
+  add_custom_target(notices COMMAND ${write_notices} node --out "${package}/licenses.txt" VERBATIM)
   add_dependencies(ackboard notices)
   return()
 endif()
@@ -26,9 +23,8 @@ file(MAKE_DIRECTORY "${site}")
 # The libraries are compiled for size. Linking the engine for size too would make it a third slower.
 set(CMAKE_CXX_FLAGS_RELEASE "-O3 -DNDEBUG")
 add_compile_options(-Oz)
-add_link_options(--no-entry -fexceptions -sMODULARIZE=1 -sEXPORT_ES6=1 -sUSE_ES6_IMPORT_META=1 -sALLOW_MEMORY_GROWTH=1
-                 -sENVIRONMENT=web,worker -sEXPORTED_RUNTIME_METHODS=ccall)
-add_link_options(-sTOTAL_STACK=5MB)  # the default of Emscripten 3.1.6; later releases have only 64 kB
+add_link_options(--no-entry -fexceptions -sMODULARIZE=1 -sEXPORT_ES6=1 -sALLOW_MEMORY_GROWTH=1
+                 -sENVIRONMENT=web,worker -sEXPORTED_RUNTIME_METHODS=ccall -sSTACK_SIZE=5MB)
 
 # Support for catching exceptions makes code a third larger, so only the files that must catch have it. Any other
 # exception is a bug or a lack of memory, and ends the call from JavaScript.
@@ -37,22 +33,15 @@ set_source_files_properties(engine.cpp ../levels/level/board_code.cpp DIRECTORY 
 # A scenario may come from a link, so these limits keep it to a few hundred megabytes and a few seconds.
 target_compile_definitions(ackboard_explain PUBLIC ACKBOARD_MOST_SHOWN_JOBS=20000 ACKBOARD_MOST_SHOWN_EVENTS=200000)
 
-# Links a program for the smallest download, and optimizes the finished file once more.
-find_program(WASM_OPT wasm-opt HINTS "${EMSCRIPTEN_ROOT_PATH}/../bin" REQUIRED)
+# Links a program for the smallest download, and optimizes the finished file once more. That pass sorts the functions by
+# name, so the instances of a template are neighbors, which gzip compresses better.
 function(web_link_for_size target)
   set(file "$<TARGET_FILE_DIR:${target}>/${target}.wasm")
-  set(passes -Oz)
-  if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.69)
-    target_link_options(${target} PRIVATE -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
-  else()
-    # Emscripten 3.1.69 writes 3% more code than 3.1.6, but its Binaryen can sort functions by name. The instances of a
-    # template are then neighbors, which gzip compresses better.
-    target_link_options(${target} PRIVATE -Oz --profiling-funcs)
-    set(passes --flatten --rereloop -Oz -Oz --reorder-functions-by-name --strip-debug)
-  endif()
+  target_link_options(${target} PRIVATE -Oz --profiling-funcs)
   add_custom_command(TARGET ${target} POST_BUILD
                      COMMAND "${WASM_OPT}" --enable-bulk-memory --enable-sign-ext --enable-mutable-globals
-                             --enable-nontrapping-float-to-int ${passes} "${file}" -o "${file}")
+                             --enable-nontrapping-float-to-int --flatten --rereloop -Oz -Oz --reorder-functions-by-name
+                             --strip-debug "${file}" -o "${file}")
 endfunction()
 
 # `engine` is the JavaScript API. `runner` has only run(), for a page that needs nothing else.
@@ -75,7 +64,7 @@ function(web_npm_project target folder)
   add_dependencies(notices ${target})
   set_property(TARGET notices APPEND PROPERTY npm_projects "${folder}")
 endfunction()
-add_custom_target(notices ALL COMMAND "${write_notices}" site --out "${site}/licenses.txt" --npm "$<TARGET_PROPERTY:notices,npm_projects>"
+add_custom_target(notices ALL COMMAND ${write_notices} site --out "${site}/licenses.txt" --npm "$<TARGET_PROPERTY:notices,npm_projects>"
   COMMAND_EXPAND_LISTS VERBATIM)
 web_npm_project(theme_packages "${PROJECT_SOURCE_DIR}/package/theme")
 
@@ -86,7 +75,7 @@ if(ackboard_has_player)
   target_link_libraries(player PRIVATE ackboard_player_views)
   target_link_options(player PRIVATE -sFILESYSTEM=0 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2)
   web_link_for_size(player)
-  # Current Emscripten leaves out the functions that EM_JS calls, unless they are listed.
+  # Emscripten leaves out the functions that EM_JS calls, unless they are listed.
   file(WRITE "${PROJECT_BINARY_DIR}/js-functions.json" [=[["$stringToNewUTF8"]]=])
   target_link_options(player PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,UTF8ToString
                                      "-sDEFAULT_LIBRARY_FUNCS_TO_INCLUDE=@${PROJECT_BINARY_DIR}/js-functions.json")

@@ -12,6 +12,12 @@ if(NOT ACKBOARD_FOR_NODE)
   add_link_options(-flto)
 endif()
 
+# Binaryen 121 is the newest on conda-forge. Emscripten expects 123, but passes no option that 121 lacks.
+add_link_options(-Wno-version-check)
+
+# Boost 1.74 does not know that libc++ has removed std::unary_function.
+add_compile_definitions(BOOST_NO_CXX98_FUNCTION_BASE=)
+
 set(web_headers "${PROJECT_BINARY_DIR}/include")
 file(MAKE_DIRECTORY "${web_headers}")
 foreach(header xxhash.h utf8cpp nlohmann CLI boost)

@@ -320,7 +320,6 @@ async function start() {
     page,
     instantiateWasm(imports, done) {
       WebAssembly.instantiate(module, imports).then(instance => done(instance, module));
-      return {};
     },
   });
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');

@@ -7,7 +7,6 @@ onmessage = async ({data: {module, request}}) => {
     const program = await make({
       instantiateWasm(imports, done) {
         WebAssembly.instantiate(module, imports).then(instance => done(instance, module));
-        return {};
       },
       judged(judged, all, stage) {
         if (judged > 0 && performance.now() - told < 100) return;

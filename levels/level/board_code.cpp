@@ -144,7 +144,8 @@ std::optional<Json> payload_of(std::string_view code) {
   bytes->resize(bytes->size() - kChecksumBytes);
   if (checksum(*bytes) != wanted) return std::nullopt;
   try {
-    Json json = Json::from_cbor(*bytes, true, false);
+    // nlohmann_json 3.11.2 would need std::char_traits for unsigned bytes, which libc++ lacks.
+    Json json = Json::from_cbor(std::string(bytes->begin(), bytes->end()), true, false);
     const bool right_form = json.is_array() && json.size() == 2 && json[0].is_string() && json[1].is_object();
     return right_form ? std::optional(std::move(json)) : std::nullopt;
   } catch (const Json::exception&) {  // lengths that no memory holds

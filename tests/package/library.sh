@@ -26,8 +26,6 @@ else
   git -C "$folder/ackboard" add --all
   git -C "$folder/ackboard" -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit --quiet --message=sources
   source_option=ACKBOARD_GIT_URL=file://$folder/ackboard
-  # clang++ compiles unoptimized code faster than g++ does.
-  if [[ ! ${CXX-} ]] && command -v clang++ >/dev/null; then export CXX=clang++; fi
 fi
 
 # The library needs neither CLI11 nor Catch2.

@@ -49,7 +49,7 @@ class Notices(unittest.TestCase):
                 self.assertIn("xxhash", used)
                 # The kernel's license exempts programs that only make system calls.
                 covered = [*libraries.values(), "linux-libc-dev"]
-                if notices.WASM.items() <= libraries.items():
+                if product in notices.WASM_PRODUCTS:
                     covered += notices.NATIVE.values()
                 self.assertEqual(used - sources_of(covered), set(), "add these to package/notices.py")
 

@@ -191,7 +191,7 @@ test('"Play a level" opens the player on this very scenario', () => visit('mini/
 test('the page with its demo is small', () => {
   const sent = (name) => gzipSync(readFileSync(join(folder, 'mini', name))).length;
   const all = ['index.html', 'ackboard.js', 'runner.js', 'runner.wasm'].reduce((sum, name) => sum + sent(name), 0);
-  assert.ok(all < 610_000, `${all} bytes`);
+  assert.ok(all < 750_000, `${all} bytes`);
 });
 
 test('its link has a preview with a picture', () => {

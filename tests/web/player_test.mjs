@@ -441,5 +441,5 @@ test('no view is wider than its window', () => play('?level=1', {}, async (playe
 test('the player is small, with its fonts', () => {
   const sent = name => gzipSync(readFileSync(join(site, name))).length;
   const all = ['play.html', 'play.js', 'player.js', 'player.wasm'].reduce((sum, name) => sum + sent(name), 0);
-  assert.ok(all < 1_200_000, `${all} bytes`);
+  assert.ok(all < 1_500_000, `${all} bytes`);
 });

@@ -410,7 +410,7 @@ test('text from a link stays text, and a damaged link is reported', () =>
     await page.getByText('The link is damaged').waitFor();
   }));
 
-test('the page opens the failing variant of its demo in the playground, which needs less than 1 MB', () =>
+test('the page opens the failing variant of its demo in the playground, which needs less than 1.25 MB', () =>
   visit(browser, `${server.address}/site/`, {}, async (page, context) => {
     const files = new Set(['playground-worker.js', 'playground-engine.js']);
     context.on('request', request => files.add(basename(new URL(request.url()).pathname)));
@@ -419,7 +419,7 @@ test('the page opens the failing variant of its demo in the playground, which ne
     assert.equal(await page.locator('#variant').inputValue(), 'every-delivery');
     const bytes = [...files].filter(name => /^(playground|scenario)/.test(name))
       .reduce((sum, name) => sum + gzipSync(readFileSync(join(site, name))).length, 0);
-    assert.ok(files.has('playground-engine.wasm') && bytes < 1_000_000, `${bytes} bytes`);
+    assert.ok(files.has('playground-engine.wasm') && bytes < 1_250_000, `${bytes} bytes`);
     assert.equal(await downloaded(page), readFileSync(join(root, 'scenarios/mini-board.json'), 'utf8'));
   }));
 

@@ -11,9 +11,7 @@ async function instantiate(module) {
     print: line => caller?.postMessage({progress: JSON.parse(line)}),
     /** @param {WebAssembly.Imports} imports @param {Function} done */
     instantiateWasm(imports, done) {
-      const instance = new WebAssembly.Instance(module, imports);
-      done(instance, module);
-      return instance.exports;  // current Emscripten replaces the exports that `done` got with these
+      done(new WebAssembly.Instance(module, imports), module);
     },
   });
 }
