@@ -49,12 +49,11 @@ VariantResult simulate(const Variant& variant, std::uint64_t seed) {
 }  // namespace
 
 std::vector<VariantResult> run(std::string_view scenario, const Options& options) {
-  const ReadResult read = read_scenario(scenario, {.seed = options.seed});
-  if (!read.scenario) throw ScenarioError(error_lines(read.problems));
+  const auto read = read_scenario(scenario, {.seed = options.seed});
+  if (!read) throw ScenarioError(error_lines(read.error()));
   std::vector<VariantResult> results;
-  results.reserve(read.scenario->variants.size());
-  for (const Variant& variant : read.scenario->variants)
-    results.push_back(simulate(variant, read.scenario->seed));
+  results.reserve(read->variants.size());
+  for (const Variant& variant : read->variants) results.push_back(simulate(variant, read->seed));
   return results;
 }
 

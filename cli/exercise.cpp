@@ -1,6 +1,7 @@
 #include "cli/exercise.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <filesystem>
 #include <ostream>
 #include <span>
@@ -87,13 +88,13 @@ ExitStatus write_new_files(const std::filesystem::path& folder, const NamedTexts
         "the folder " + in_quotes(folder.string()) + " cannot be made: " + failed.message(), "", Format::text,
         console);
   for (const auto& [name, text] : files) {
-    const std::string error = write_whole_file(folder / name, text, FileKind::own);
-    if (error.empty()) continue;
+    const auto saved = write_whole_file(folder / name, text, FileKind::own);
+    if (saved) continue;
     for (const auto& written : files) {
       if (written.first == name) break;
       std::filesystem::remove(folder / written.first, failed);
     }
-    console.error << "ackboard: " << printable(error) << '\n';
+    console.error << "ackboard: " << printable(saved.error()) << '\n';
     return ExitStatus::internal_fault;
   }
   return ExitStatus::all_met;
@@ -103,10 +104,10 @@ ExitStatus write_new_files(const std::filesystem::path& folder, const NamedTexts
 
 std::string exercise_list() { return "  " + joined(levels_with_exercise(), "\n  "); }
 
-std::string exercise_error(const std::string& level) {
-  if (!exercise_language("python").text_of("exercise-" + level).empty()) return "";
-  return "there is no exercise " + in_quotes(level) + "; expected the name of " +
-         alternatives(levels_with_exercise());
+std::expected<void, std::string> check_exercise(const std::string& level) {
+  if (!exercise_language("python").text_of("exercise-" + level).empty()) return {};
+  return std::unexpected("there is no exercise " + in_quotes(level) + "; expected the name of " +
+                         alternatives(levels_with_exercise()));
 }
 
 std::string solved_text(const std::string& level, const std::vector<std::string>& command) {
@@ -114,7 +115,7 @@ std::string solved_text(const std::string& level, const std::vector<std::string>
   bool is_later = false;
   for (std::size_t at = 0; at < level_files().size(); ++at) {
     const std::string name(level_files()[at].name);
-    if (is_later && exercise_error(name).empty())
+    if (is_later && check_exercise(name))
       return "Solved. Next: ackboard levels exercise " + std::to_string(at + 1) +
              (is_node ? " --language node\n" : "\n");
     is_later = is_later || name == level;

@@ -1,6 +1,7 @@
 // Writes a level's exercise: a small broken consumer, with the settings for `ackboard try`.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <vector>
 
@@ -19,8 +20,8 @@ struct ExerciseArguments {
 // The levels that have an exercise, one on each line.
 std::string exercise_list();
 
-// Empty if the level of this name has an exercise.
-std::string exercise_error(const std::string& level);
+// Fails if no level of this name has an exercise.
+std::expected<void, std::string> check_exercise(const std::string& level);
 // The line that follows a pass. `command` started the consumer, and shows its language.
 std::string solved_text(const std::string& level, const std::vector<std::string>& command);
 

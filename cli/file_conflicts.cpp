@@ -1,7 +1,9 @@
 #include "cli/file_conflicts.hpp"
 
 #include <cstddef>
+#include <expected>
 #include <filesystem>
+#include <format>
 #include <ostream>
 #include <system_error>
 
@@ -34,30 +36,34 @@ bool name_one_regular_file(const std::string& one, const std::string& other) {
   return std::filesystem::is_regular_file(one, error) && std::filesystem::equivalent(one, other, error);
 }
 
-std::string report_file_conflict(const std::vector<ReportTarget>& targets,
-                                 const std::vector<std::string>& inputs) {
+std::expected<void, std::string> check_report_files(const std::vector<ReportTarget>& targets,
+                                                    const std::vector<std::string>& inputs) {
   for (std::size_t at = 0; at < targets.size(); ++at) {
     for (std::size_t earlier = 0; earlier < at; ++earlier) {
       if (!name_one_regular_file(targets[earlier].file, targets[at].file)) continue;
-      return report_option_text(targets[earlier]) + " and " + report_option_text(targets[at]) +
-             " write to the same file; give each report its own";
+      return std::unexpected(std::format("{} and {} write to the same file; give each report its own",
+                                         report_option_text(targets[earlier]),
+                                         report_option_text(targets[at])));
     }
     for (const std::string& input : inputs) {
       if (name_one_regular_file(targets[at].file, input))
-        return report_option_text(targets[at]) + " would overwrite the input " + input +
-               "; choose another file";
+        return std::unexpected(std::format("{} would overwrite the input {}; choose another file",
+                                           report_option_text(targets[at]), input));
     }
   }
   return {};
 }
 
-std::string baseline_conflict(const std::optional<std::string>& baseline, bool fails_on_regression,
-                              std::vector<ReportTarget> targets) {
-  if (!baseline) return fails_on_regression ? "--fail-on regression needs a --baseline to compare with" : "";
+std::expected<void, std::string> check_baseline_options(const std::optional<std::string>& baseline,
+                                                        bool fails_on_regression,
+                                                        std::vector<ReportTarget> targets) {
+  if (!baseline && fails_on_regression)
+    return std::unexpected("--fail-on regression needs a --baseline to compare with");
+  if (!baseline) return {};
   std::erase_if(targets, [](const ReportTarget& target) {
     return target.format->id == ReportKind::json || target.format->id == ReportKind::baseline;
   });
-  return report_file_conflict(targets, {*baseline});
+  return check_report_files(targets, {*baseline});
 }
 
 std::vector<ReportTarget> reports_sparing_baseline(std::vector<ReportTarget> targets,
@@ -77,8 +83,8 @@ std::vector<ReportTarget> reports_sparing_baseline(std::vector<ReportTarget> tar
 ExitStatus status_of_unwritable(const std::string& file) {
   std::error_code error;
   const bool is_no_file = is_there(file) && !std::filesystem::is_regular_file(file, error);
-  return is_no_file || why_unwritable(file, FileKind::own).empty() ? ExitStatus::bad_input
-                                                                   : ExitStatus::internal_fault;
+  return is_no_file || check_writable(file, FileKind::own) ? ExitStatus::bad_input
+                                                           : ExitStatus::internal_fault;
 }
 
 ExitStatus status_of_unwritable(const std::vector<ReportTarget>& targets) {

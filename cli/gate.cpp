@@ -41,12 +41,11 @@ ExitStatus Gate::refusal() {
   };
   if (!given_.empty.empty())
     return refuse("there are no scenario files in the folder " + in_quotes(given_.empty.front()));
-  if (baseline_ && !baseline_->fault.empty()) return refuse(baseline_->fault);
-  for (const std::string& conflict :
-       {report_file_conflict(arguments_.reports, {}),
-        baseline_conflict(arguments_.baseline, arguments_.fails_on_regression, arguments_.reports)}) {
-    if (!conflict.empty()) return refuse(conflict);
-  }
+  if (baseline_ && !baseline_->has_value()) return refuse(baseline_->error());
+  const auto checked = check_report_files(arguments_.reports, {}).and_then([this] {
+    return check_baseline_options(arguments_.baseline, arguments_.fails_on_regression, arguments_.reports);
+  });
+  if (!checked) return refuse(checked.error());
   const std::vector<std::string> unwritable = why_reports_are_unwritable(arguments_.reports);
   if (unwritable.empty()) return ExitStatus::all_met;
   refuse(unwritable.front());
@@ -55,7 +54,7 @@ ExitStatus Gate::refusal() {
 
 std::vector<std::string> Gate::accepted_variants(const FileFindings& file) const {
   if (!baseline_ || !arguments_.fails_on_regression) return {};
-  return variants_known_to_fail(*baseline_, file);
+  return variants_known_to_fail(baseline_->value(), file);
 }
 
 bool Gate::accepts(const FileFindings& file) const {
@@ -179,7 +178,7 @@ ExitStatus Gate::finish() {
   add_interrupted_files();
   const ExitStatus without_baseline = report_.status;
   if (baseline_) {
-    compare_with(*baseline_, report_,
+    compare_with(baseline_->value(), report_,
                  arguments_.read.variants.empty() && arguments_.read.switches.is_empty());
     if (arguments_.fails_on_regression) accept_known_failures(report_);
   }

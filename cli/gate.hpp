@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <functional>
 #include <optional>
 #include <string>
@@ -79,7 +80,7 @@ class Gate {
   Console& console_;
   Console shown_;
   GivenFiles given_;
-  std::optional<Baseline> baseline_;
+  std::optional<std::expected<Baseline, std::string>> baseline_;  // refusal() reports its error
   // Lasts from the first valid file until all is written. Before that there is no result to lose, so an
   // interrupt ends the process, also while it waits for standard input.
   std::optional<InterruptWatch> watch_;

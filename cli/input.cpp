@@ -56,9 +56,10 @@ Input read_input(const std::string& file, Console& console) {
   Input input = read_bytes(file, console);
   if (!input.text) return input;
   input.text = as_utf8(*input.text);
-  const std::optional<Problem> problem = encoding_problem(*input.text, file);
-  if (!problem) return input;
-  return {input.name, {}, place_text(problem->place) + ": " + problem->message, problem};
+  const auto checked = check_encoding(*input.text, file);
+  if (checked) return input;
+  const Problem& problem = checked.error();
+  return {input.name, {}, place_text(problem.place) + ": " + problem.message, problem};
 }
 
 Input read_bytes(const std::string& file, Console& console) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <expected>
 #include <filesystem>
 #include <ostream>
 #include <sstream>
@@ -26,15 +27,10 @@ std::vector<Level> chosen_levels(const std::string& level, Format format, Consol
 
 std::optional<Level> read_level_file(const std::string& file, Format format, Console& console) {
   const Input read = read_input(file, console);
-  LevelResult result;
-  if (read.text) {
-    result = read_level(*read.text);
-  } else {
-    result.problems.push_back(unreadable(read));
-  }
-  if (!result.level)
-    report_error({result.problems, file, read.name, read.text.value_or("")}, format, console);
-  return std::move(result.level);
+  auto level = read.text ? read_level(*read.text) : std::unexpected(std::vector{unreadable(read)});
+  if (level) return std::move(*level);
+  report_error({level.error(), file, read.name, read.text.value_or("")}, format, console);
+  return std::nullopt;
 }
 
 namespace {

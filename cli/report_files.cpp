@@ -1,6 +1,7 @@
 #include "cli/report_files.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <filesystem>
 #include <ostream>
 #include <sstream>
@@ -17,10 +18,10 @@ std::filesystem::path first_to_create(std::filesystem::path path) {
   return path;
 }
 
-std::string why_report_is_unwritable(const ReportTarget& target) {
+std::expected<void, std::string> check_report_writable(const ReportTarget& target) {
   if (target.file == "-") return {};
   const std::filesystem::path file = target.file;
-  return why_unwritable(target.file.ends_with('/') ? file : first_to_create(file), target.format->kind);
+  return check_writable(target.file.ends_with('/') ? file : first_to_create(file), target.format->kind);
 }
 
 }  // namespace
@@ -54,9 +55,10 @@ std::vector<std::string> write_reports(const std::vector<ReportTarget>& targets,
       out << text;
       continue;
     }
-    std::string fault = create_folder_of(target.file);
-    if (fault.empty()) fault = write_whole_file(target.file, text, target.format->kind);
-    if (!fault.empty()) faults.push_back(std::move(fault));
+    auto written = create_folder_of(target.file).and_then([&] {
+      return write_whole_file(target.file, text, target.format->kind);
+    });
+    if (!written) faults.push_back(std::move(written.error()));
   }
   return faults;
 }
@@ -70,8 +72,7 @@ bool fill_standard_output(const std::vector<ReportTarget>& targets) {
 std::vector<std::string> why_reports_are_unwritable(const std::vector<ReportTarget>& targets) {
   std::vector<std::string> faults;
   for (const ReportTarget& target : targets) {
-    std::string fault = why_report_is_unwritable(target);
-    if (!fault.empty()) faults.push_back(std::move(fault));
+    if (auto checked = check_report_writable(target); !checked) faults.push_back(std::move(checked.error()));
   }
   return faults;
 }

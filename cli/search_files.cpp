@@ -64,10 +64,11 @@ class SearchCheck {
     if (!gate_.is_single_file())
       return report_bad_input("--out needs a single scenario file", "", arguments_.format, console_);
     if (const std::string& out = *arguments_.out; status_of_unwritable(out) == ExitStatus::internal_fault) {
-      report_bad_input("--out " + why_unwritable(out, FileKind::own), "", arguments_.format, console_);
+      report_bad_input("--out " + check_writable(out, FileKind::own).error_or(""), "", arguments_.format,
+                       console_);
       return ExitStatus::internal_fault;
     }
-    if (report_file_conflict(arguments_.reports, {*arguments_.out}).empty()) return ExitStatus::all_met;
+    if (check_report_files(arguments_.reports, {*arguments_.out})) return ExitStatus::all_met;
     return report_bad_input("--out and --report write to the same file; give each its own", "",
                             arguments_.format, console_);
   }
@@ -133,9 +134,10 @@ class SearchCheck {
     const auto search = std::make_shared<ScenarioSearch>(
         plan_search(*file.scenario, settings, command_context(arguments_.threads)));
     std::vector<Problem> problems = search->problems;
-    if (const std::string why = arguments_.out ? refusal_to_write(*arguments_.out, file.text) : "";
-        !why.empty())
-      problems.insert(problems.begin(), {{}, "", "--out " + why, ""});
+    if (arguments_.out) {
+      if (const auto checked = check_counterexample_file(*arguments_.out, file.text); !checked)
+        problems.insert(problems.begin(), {{}, "", "--out " + checked.error(), ""});
+    }
     const bool is_skipped = search->variants.empty() && (!gate_.is_single_file() || arguments_.allows_empty);
     if (!is_skipped && !problems.empty()) return reject({file.file, file.name, file.text, {}, problems});
     std::ostream nowhere(nullptr);

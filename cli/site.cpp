@@ -1,6 +1,7 @@
 #include "cli/site.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <optional>
 #include <system_error>
 #include <utility>
@@ -50,26 +51,28 @@ void embed_engine(const BrowserFiles& files, PageOptions& options) {
   options.engine_binary = packed ? *packed : read_whole_file(binary).value_or("");
 }
 
-std::optional<PageError> check_page_file(const fs::path& file, FileKind kind) {
-  if (std::string message = why_unwritable(file, kind); !message.empty())
-    return PageError{status_of_unwritable(file.string()), std::move(message)};
-  return std::nullopt;
+std::expected<void, PageError> check_page_file(const fs::path& file, FileKind kind) {
+  if (auto checked = check_writable(file, kind); !checked)
+    return std::unexpected(PageError{status_of_unwritable(file.string()), std::move(checked.error())});
+  return {};
 }
 
-std::optional<PageError> write_page_file(const fs::path& file, std::string_view bytes, FileKind kind) {
-  if (auto error = check_page_file(file, kind)) return error;
-  std::string message = write_whole_file(file, bytes, kind);
-  if (message.empty()) return std::nullopt;
-  return PageError{ExitStatus::internal_fault, std::move(message)};
+std::expected<void, PageError> write_page_file(const fs::path& file, std::string_view bytes, FileKind kind) {
+  if (auto checked = check_page_file(file, kind); !checked) return checked;
+  if (auto written = write_whole_file(file, bytes, kind); !written)
+    return std::unexpected(PageError{ExitStatus::internal_fault, std::move(written.error())});
+  return {};
 }
 
-std::optional<PageError> check_ownership(const fs::path& file, bool is_ours) {
-  if (is_ours || !is_there(file)) return std::nullopt;
-  return PageError{ExitStatus::bad_input,
-                   file.string() + " exists and is not from a page of Ackboard; choose another folder."};
+std::expected<void, PageError> check_ownership(const fs::path& file, bool is_ours) {
+  if (is_ours || !is_there(file)) return {};
+  return std::unexpected(
+      PageError{ExitStatus::bad_input,
+                file.string() + " exists and is not from a page of Ackboard; choose another folder."});
 }
 
-std::optional<PageError> copy_browser_files(const BrowserFiles& files, const fs::path& to, bool is_ours) {
+std::expected<void, PageError> copy_browser_files(const BrowserFiles& files, const fs::path& to,
+                                                  bool is_ours) {
   std::vector<fs::path> names;
   std::error_code failed;
   for (const fs::directory_entry& entry : fs::directory_iterator(files.folder, failed)) {
@@ -84,17 +87,19 @@ std::optional<PageError> copy_browser_files(const BrowserFiles& files, const fs:
   std::vector<std::pair<fs::path, std::string>> changed;
   for (const fs::path& name : names) {
     std::optional<std::string> bytes = read_whole_file(files.folder / name);
-    if (!bytes) return PageError{ExitStatus::bad_input, (files.folder / name).string() + " cannot be read."};
+    if (!bytes)
+      return std::unexpected(
+          PageError{ExitStatus::bad_input, (files.folder / name).string() + " cannot be read."});
     if (read_whole_file(to / name) == bytes) continue;
-    if (auto error = check_ownership(to / name, is_ours)) return error;
+    if (auto checked = check_ownership(to / name, is_ours); !checked) return checked;
     changed.emplace_back(to / name, std::move(*bytes));
   }
   for (const auto& [target, bytes] : changed) {
-    if (std::string error = create_folder_of(target); !error.empty())
-      return PageError{ExitStatus::internal_fault, std::move(error)};
-    if (auto error = write_page_file(target, bytes, FileKind::own)) return error;
+    if (auto created = create_folder_of(target); !created)
+      return std::unexpected(PageError{ExitStatus::internal_fault, std::move(created.error())});
+    if (auto written = write_page_file(target, bytes, FileKind::own); !written) return written;
   }
-  return std::nullopt;
+  return {};
 }
 
 }  // namespace ackboard

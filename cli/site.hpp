@@ -1,8 +1,8 @@
 // A page as files: where its engine and its player are found, and how a folder is filled with them.
 #pragma once
 
+#include <expected>
 #include <filesystem>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,16 +36,16 @@ struct PageError {
 };
 
 // Checks that the file can be written and is not of another kind. Changes nothing.
-std::optional<PageError> check_page_file(const std::filesystem::path& file, FileKind kind);
+std::expected<void, PageError> check_page_file(const std::filesystem::path& file, FileKind kind);
 
-std::optional<PageError> write_page_file(const std::filesystem::path& file, std::string_view bytes,
-                                         FileKind kind);
+std::expected<void, PageError> write_page_file(const std::filesystem::path& file, std::string_view bytes,
+                                               FileKind kind);
 
 // Refuses to replace a file unless `is_ours` says that its folder has a page of Ackboard.
-std::optional<PageError> check_ownership(const std::filesystem::path& file, bool is_ours);
+std::expected<void, PageError> check_ownership(const std::filesystem::path& file, bool is_ours);
 
 // Copies the browser files, except other pages, into the folder of a page.
-std::optional<PageError> copy_browser_files(const BrowserFiles& files, const std::filesystem::path& to,
-                                            bool is_ours);
+std::expected<void, PageError> copy_browser_files(const BrowserFiles& files, const std::filesystem::path& to,
+                                                  bool is_ours);
 
 }  // namespace ackboard

@@ -1,6 +1,7 @@
 #include "sim/board.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <map>
 #include <set>
 
@@ -32,8 +33,8 @@ class BoardMaker {
  public:
   explicit BoardMaker(const BoardDraft& draft) : draft_(draft) {}
 
-  BoardResult make() {
-    if (is_too_large()) return {std::nullopt, std::move(problems_)};
+  std::expected<Board, std::vector<BoardProblem>> make() {
+    if (is_too_large()) return std::unexpected(std::move(problems_));
     add_parts();
     add_links();
     assign_roles();
@@ -47,9 +48,9 @@ class BoardMaker {
       for (Part& part : board_.parts) part.may_hold_for_long = true;
     }
     board_.until = draft_.until;
-    if (!problems_.empty()) return {std::nullopt, std::move(problems_)};
+    if (!problems_.empty()) return std::unexpected(std::move(problems_));
     board_.draft = std::make_shared<const BoardDraft>(draft_);
-    return {std::move(board_), {}};
+    return std::move(board_);
   }
 
  private:
@@ -421,6 +422,8 @@ Sentence takes_no_round_trip(const Board& board, std::size_t part) {
   return "does nothing: the link's `rtt` is 0 s";
 }
 
-BoardResult make_board(const BoardDraft& draft) { return BoardMaker(draft).make(); }
+std::expected<Board, std::vector<BoardProblem>> make_board(const BoardDraft& draft) {
+  return BoardMaker(draft).make();
+}
 
 }  // namespace ackboard

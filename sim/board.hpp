@@ -4,6 +4,7 @@
 #pragma once
 
 #include <any>
+#include <expected>
 #include <memory>
 #include <optional>
 #include <span>
@@ -348,11 +349,7 @@ struct BoardProblem {
   std::vector<std::string> known_names{};
 };
 
-struct BoardResult {
-  std::optional<Board> board;
-  std::vector<BoardProblem> problems;  // empty exactly if there is a board
-};
-
-BoardResult make_board(const BoardDraft& draft);
+// Fails with at least one problem if the draft is not a valid board.
+std::expected<Board, std::vector<BoardProblem>> make_board(const BoardDraft& draft);
 
 }  // namespace ackboard

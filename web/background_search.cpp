@@ -161,7 +161,7 @@ extern "C" EMSCRIPTEN_KEEPALIVE const char* ackboard_search(const char* text) {
   using namespace ackboard;
   static std::string answer;
   const Json request = Json::parse(text);
-  Variant variant = std::move(read_scenario(request["scenario"].get<std::string>(), {}).scenario->variants.front());
+  Variant variant = std::move(read_scenario(request["scenario"].get<std::string>(), {})->variants.front());
   variant.doubts = request["doubts"].get<std::vector<std::string>>();
   variant.file_has_recovery = request["file_has_recovery"].get<bool>();
   SearchOptions options;

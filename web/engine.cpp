@@ -127,9 +127,9 @@ Json search(const char* scenario, Options& options) {
   if (!kinds.empty()) {
     std::string names;
     for (const std::string& kind : kinds) names += (names.empty() ? "" : ",") + kind;
-    Parsed<FaultKinds> parsed = parse_fault_kinds(names);
-    if (!parsed) throw WrongOption{"kinds: " + parsed.sentence, ""};
-    settings.kinds = std::move(*parsed.value);
+    auto parsed = parse_fault_kinds(names);
+    if (!parsed) throw WrongOption{"kinds: " + parsed.error(), ""};
+    settings.kinds = std::move(*parsed);
     settings.kinds_together.clear();
   }
   options.take("withFaults", "true or false", settings.keeps_faults);

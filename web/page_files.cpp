@@ -7,6 +7,8 @@
 #include <emscripten.h>
 
 #include <cstdlib>
+#include <expected>
+#include <utility>
 
 // NOLINTBEGIN: what these do is JavaScript
 // Empty, or why it is not kept.
@@ -26,7 +28,8 @@ EM_JS(void, page_save_file, (const char* name, const char* text), {
 
 namespace ackboard {
 
-std::string write_whole_file(const std::filesystem::path& file, std::string_view text, FileKind kind, Authorship) {
+std::expected<void, std::string> write_whole_file(const std::filesystem::path& file, std::string_view text,
+                                                  FileKind kind, Authorship) {
   if (kind != FileKind::own) {
     page_save_file(file.filename().c_str(), std::string(text).c_str());
     return {};
@@ -34,10 +37,11 @@ std::string write_whole_file(const std::filesystem::path& file, std::string_view
   char* fault = page_keep(file.c_str(), std::string(text).c_str());
   std::string words = fault;
   std::free(fault);
-  return words;
+  if (words.empty()) return {};
+  return std::unexpected(std::move(words));
 }
 
-std::string why_unwritable(const std::filesystem::path&, FileKind) { return {}; }
+std::expected<void, std::string> check_writable(const std::filesystem::path&, FileKind) { return {}; }
 
 bool is_there(const std::filesystem::path& file) { return read_whole_file(file).has_value(); }
 
@@ -52,7 +56,7 @@ std::optional<std::string> read_whole_file(const std::filesystem::path& file) {
 std::filesystem::path set_aside(const std::filesystem::path& file, std::string_view why) {
   const std::optional<std::string> text = read_whole_file(file);
   const std::filesystem::path name = file.string() + "." + std::string(why);
-  if (!text || !write_whole_file(name, *text, FileKind::own).empty()) return {};
+  if (!text || !write_whole_file(name, *text, FileKind::own)) return {};
   page_forget(file.c_str());
   return name;
 }

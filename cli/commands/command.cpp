@@ -93,9 +93,9 @@ void add_shard_option(CLI::App& app, std::uint32_t& shard, std::uint32_t& shards
   const auto read = [&shard, &shards](const std::string& text) {
     constexpr std::int64_t kMostShards = 10'000;
     const std::size_t slash = std::min(text.find('/'), text.size());
-    const std::int64_t number = parse_amount(Quantity::count, text.substr(0, slash)).value.value_or(0);
+    const std::int64_t number = parse_amount(Quantity::count, text.substr(0, slash)).value_or(0);
     const std::int64_t all =
-        parse_amount(Quantity::count, text.substr(std::min(slash + 1, text.size()))).value.value_or(0);
+        parse_amount(Quantity::count, text.substr(std::min(slash + 1, text.size()))).value_or(0);
     if (number < 1 || number > all || all > kMostShards)
       throw CLI::ValidationError(
           "--shard",

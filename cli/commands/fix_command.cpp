@@ -1,5 +1,6 @@
 // ackboard fix: finds the smallest changes after which the search passes.
 #include <algorithm>
+#include <expected>
 #include <memory>
 
 #include "cli/commands/command.hpp"
@@ -32,10 +33,10 @@ struct FixArguments : SearchArguments {
   std::string accepted;
 };
 
-std::string refusal_of_out(const std::string& out) {
-  if (out == "-") return "--out needs the name of a new file";
-  if (is_there(out)) return in_quotes(out) + " exists already; --out only writes a new file";
-  return why_unwritable(out, FileKind::scenario);
+std::expected<void, std::string> check_out_file(const std::string& out) {
+  if (out == "-") return std::unexpected("--out needs the name of a new file");
+  if (is_there(out)) return std::unexpected(in_quotes(out) + " exists already; --out only writes a new file");
+  return check_writable(out, FileKind::scenario);
 }
 
 void write_repairs(const ScenarioFile& file, ScenarioFix& fix, const FixArguments& arguments,
@@ -44,14 +45,14 @@ void write_repairs(const ScenarioFile& file, ScenarioFix& fix, const FixArgument
   fix.was_asked_to_write = true;
   const std::string text = repaired_text(file, fix, arguments.accepted);
   if (text == file.text) return;
-  std::string failure = refusal_of_out(out);
-  if (failure.empty()) failure = write_whole_file(out, text, FileKind::scenario, Authorship::created);
-  if (failure.empty()) {
+  const auto written = check_out_file(out).and_then(
+      [&] { return write_whole_file(out, text, FileKind::scenario, Authorship::created); });
+  if (written) {
     fix.written = out;
     return;
   }
   fix.status = worse(fix.status, is_there(out) ? ExitStatus::bad_input : ExitStatus::internal_fault);
-  console.error << "ackboard: " << failure << "\n";
+  console.error << "ackboard: " << written.error() << "\n";
 }
 
 ScenarioFix fix_with_progress(const ScenarioFile& file, const FixArguments& arguments,
@@ -67,19 +68,21 @@ ScenarioFix fix_with_progress(const ScenarioFile& file, const FixArguments& argu
 ExitStatus fix_file(const FixArguments& arguments, const std::string& path, Console& console) {
   const ScenarioFile file = read_scenario_file(path, arguments.read, console);
   if (!file.scenario) return report_problems(file, file.problems, arguments.format, console);
-  std::string refusal = arguments.out ? refusal_of_out(*arguments.out) : "";
-  if (!refusal.empty() && !is_there(*arguments.out))
-    return worse(report_bad_input(refusal, "", arguments.format, console),
+  std::expected<void, std::string> checked;
+  if (arguments.out) checked = check_out_file(*arguments.out);
+  if (!checked && !is_there(*arguments.out))
+    return worse(report_bad_input(checked.error(), "", arguments.format, console),
                  status_of_unwritable(*arguments.out));
   // The diff shows what --set changes, so the file has to be valid by itself.
   const bool sets_other_member =
       std::any_of(arguments.read.set.begin(), arguments.read.set.end(), [](const auto& each) {
         return each.first.starts_with("variants") || each.first.starts_with("faults");
       });
-  if (sets_other_member) refusal = "fix cannot write a --set of faults or variants; put it into the file";
-  if (!refusal.empty()) return report_bad_input(refusal, "", arguments.format, console);
-  if (const ReadResult alone = read_scenario(file.text, {}); !alone.scenario)
-    return report_problems(file, alone.problems, arguments.format, console);
+  if (sets_other_member)
+    checked = std::unexpected("fix cannot write a --set of faults or variants; put it into the file");
+  if (!checked) return report_bad_input(checked.error(), "", arguments.format, console);
+  if (const auto alone = read_scenario(file.text, {}); !alone)
+    return report_problems(file, alone.error(), arguments.format, console);
   const InterruptWatch watch;
   ScenarioFix fix = fix_with_progress(file, arguments, console);
   if (arguments.out) write_repairs(file, fix, arguments, console);

@@ -60,11 +60,11 @@ struct ImportRefusal {
 
 std::string valid_scenario_text(const Import& imported, const ImportedQueue& queue) {
   std::string text = scenario_text(imported.file, queue);
-  const ReadResult read = read_scenario(text, {});
-  if (read.scenario) return text;
+  const auto read = read_scenario(text, {});
+  if (read) return text;
   const Problem problem{queue.resource.place, queue.resource.id,
-                        "Ackboard cannot simulate this queue: " + read.problems.front().path + ": " +
-                            read.problems.front().message,
+                        "Ackboard cannot simulate this queue: " + read.error().front().path + ": " +
+                            read.error().front().message,
                         ""};
   throw ImportRefusal{{{problem}, imported.file, imported.file}};
 }
@@ -324,9 +324,9 @@ class ImportRun {
       }
     }
     for (const auto& [path, text] : texts) {
-      std::string problem = create_folder_of(path);
-      if (problem.empty()) problem = write_whole_file(path, text, FileKind::scenario, Authorship::created);
-      if (!problem.empty()) throw ImportRefusal{argument_error(problem), ExitStatus::internal_fault};
+      const auto written = create_folder_of(path).and_then(
+          [&] { return write_whole_file(path, text, FileKind::scenario, Authorship::created); });
+      if (!written) throw ImportRefusal{argument_error(written.error()), ExitStatus::internal_fault};
     }
   }
 

@@ -1,5 +1,6 @@
 // ackboard levels: the levels that are built in, to list, to show, to prove and to judge answers with.
 #include <algorithm>
+#include <expected>
 #include <filesystem>
 #include <map>
 #include <memory>
@@ -290,8 +291,8 @@ std::string census_words(std::size_t place, const Level& level, const Census& ce
   return text;
 }
 
-// Those of levels that are not in the list any more go.
-std::string write_censuses(Censuses& censuses) {
+// Writes the census file, without the levels that are no longer in the list.
+std::expected<void, std::string> write_censuses(Censuses& censuses) {
   std::erase_if(censuses, [](const auto& each) { return !find_level(each.first); });
   return write_whole_file(kCensusFile, census_text(censuses), FileKind::own, Authorship::edited);
 }
@@ -325,10 +326,11 @@ ExitStatus take_censuses(const CensusArguments& arguments, Console& console) {
     if (interrupted()) return ExitStatus::interrupted;
     console.out << census_words(at, level, census, console.out_style) << std::flush;
     censuses[level.name] = census;
-    const std::string fault = arguments.write ? write_censuses(censuses) : "";
-    if (fault.empty()) continue;
-    console.error << "ackboard: " << fault << '\n';
-    return ExitStatus::internal_fault;
+    if (!arguments.write) continue;
+    if (const auto written = write_censuses(censuses); !written) {
+      console.error << "ackboard: " << written.error() << '\n';
+      return ExitStatus::internal_fault;
+    }
   }
   return ExitStatus::all_met;
 }

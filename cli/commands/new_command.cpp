@@ -74,8 +74,8 @@ ExitStatus write_new(const NewArguments& arguments, Console& console) {
                             Format::text, console);
   }
   const std::string text = with_schema_beside(std::string(design->text));
-  if (const std::string fault = write_whole_file(arguments.file, text, FileKind::scenario); !fault.empty()) {
-    console.error << "ackboard: " << printable(fault) << "\n";
+  if (const auto written = write_whole_file(arguments.file, text, FileKind::scenario); !written) {
+    console.error << "ackboard: " << printable(written.error()) << "\n";
     return ExitStatus::internal_fault;
   }
   const std::filesystem::path schema = std::filesystem::path(arguments.file).parent_path() / kSchemaFile;
@@ -83,7 +83,7 @@ ExitStatus write_new(const NewArguments& arguments, Console& console) {
     std::ostringstream schema_text;
     write_json(schema_text, scenario_schema());
     // An editor does without it, so a fault here is none of the command.
-    if (write_whole_file(schema, schema_text.str(), FileKind::own).empty())
+    if (write_whole_file(schema, schema_text.str(), FileKind::own))
       console.error << "Wrote " << printable(schema.string())
                     << ", which gives your editor completion and validation.\n";
   }

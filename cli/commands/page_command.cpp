@@ -1,4 +1,5 @@
 // ackboard page: a web page made from a scenario.
+#include <expected>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -89,9 +90,10 @@ std::string player_address(const PageArguments& arguments, const Scenario& scena
 }
 
 // Beside the page, and by its whole address: whoever shows a preview knows no other.
-std::optional<PageError> add_picture(const PageArguments& arguments, PageOptions& options) {
+std::expected<void, PageError> add_picture(const PageArguments& arguments, PageOptions& options) {
   const std::optional<std::string> bytes = read_whole_file(arguments.picture);
-  if (!bytes) return PageError{ExitStatus::bad_input, arguments.picture + " cannot be read."};
+  if (!bytes)
+    return std::unexpected(PageError{ExitStatus::bad_input, arguments.picture + " cannot be read."});
   const fs::path name = fs::path(arguments.picture).filename();
   options.picture = options.url + (options.url.ends_with('/') ? "" : "/") + name.string();
   return write_page_file(fs::path(arguments.out) / name, *bytes, FileKind::picture);
@@ -117,30 +119,33 @@ ExitStatus write_folder(const PageArguments& arguments, const RunFile& page, con
     options.loader = files.engine == "runner" ? "loadRunner" : "load";
   }
   const fs::path folder = arguments.out, index = folder / "index.html";
-  if (std::string error = create_folder_of(index); !error.empty())
-    return report_unwritten({ExitStatus::internal_fault, std::move(error)}, console);
-  if (const auto error = check_page_file(index, FileKind::page)) return report_unwritten(*error, console);
+  if (auto created = create_folder_of(index); !created)
+    return report_unwritten({ExitStatus::internal_fault, std::move(created.error())}, console);
+  if (const auto checked = check_page_file(index, FileKind::page); !checked)
+    return report_unwritten(checked.error(), console);
   if (!arguments.picture.empty()) {
-    if (const auto error = add_picture(arguments, options)) return report_unwritten(*error, console);
+    if (const auto added = add_picture(arguments, options); !added)
+      return report_unwritten(added.error(), console);
   }
   const std::string html = page_html({*page.file.scenario, page.result, page.file.text},
                                      {*demo.file.scenario, demo.result, demo.file.text}, options);
   const bool is_ours = fs::exists(index, failed);
   const bool has_scenario = options.player.ends_with("scenario.json");
   if (has_scenario) {
-    if (const auto error = check_ownership(folder / "scenario.json", is_ours))
-      return report_unwritten(*error, console);
+    if (const auto checked = check_ownership(folder / "scenario.json", is_ours); !checked)
+      return report_unwritten(checked.error(), console);
   }
   if (!files.folder.empty()) {
-    if (const auto error = copy_browser_files(files, folder, is_ours))
-      return report_unwritten(*error, console);
+    if (const auto copied = copy_browser_files(files, folder, is_ours); !copied)
+      return report_unwritten(copied.error(), console);
   }
   if (has_scenario) {
-    if (const auto error = write_page_file(folder / "scenario.json", page.file.text, FileKind::scenario))
-      return report_unwritten(*error, console);
+    if (const auto written = write_page_file(folder / "scenario.json", page.file.text, FileKind::scenario);
+        !written)
+      return report_unwritten(written.error(), console);
   }
-  if (const auto error = write_page_file(index, html, FileKind::page))
-    return report_unwritten(*error, console);
+  if (const auto written = write_page_file(index, html, FileKind::page); !written)
+    return report_unwritten(written.error(), console);
   console.out << printable(index.string()) << "\n";
   note_what_is_missing(files, console);
   return ExitStatus::all_met;
@@ -153,8 +158,8 @@ ExitStatus write_single(const PageArguments& arguments, const RunFile& page, con
   embed_engine(files, options);
   const std::string html = page_html({*page.file.scenario, page.result, page.file.text},
                                      {*demo.file.scenario, demo.result, demo.file.text}, options);
-  if (const auto error = write_page_file(arguments.single, html, FileKind::page))
-    return report_unwritten(*error, console);
+  if (const auto written = write_page_file(arguments.single, html, FileKind::page); !written)
+    return report_unwritten(written.error(), console);
   console.out << printable(arguments.single) << "\n";
   note_what_is_missing(files, console);
   return ExitStatus::all_met;

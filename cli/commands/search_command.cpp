@@ -22,15 +22,15 @@ namespace {
 constexpr std::uint64_t kMostSchedules = 1'000'000'000'000;  // weeks
 
 FaultKinds read_kinds(const std::string& names) {
-  Parsed<FaultKinds> kinds = parse_fault_kinds(names);
-  if (!kinds) throw CLI::ValidationError("--kinds", kinds.sentence);
-  return std::move(*kinds.value);
+  auto kinds = parse_fault_kinds(names);
+  if (!kinds) throw CLI::ValidationError("--kinds", kinds.error());
+  return std::move(*kinds);
 }
 
 Duration read_duration(const std::string& option, const std::string& text) {
-  const Parsed<Duration> parsed = parse_duration(text);
-  if (!parsed) throw CLI::ValidationError(option, parsed.sentence);
-  return *parsed.value;
+  const auto parsed = parse_duration(text);
+  if (!parsed) throw CLI::ValidationError(option, parsed.error());
+  return *parsed;
 }
 
 // `settings` must outlive the parsing.

@@ -30,9 +30,9 @@ constexpr const char* kSweepFooter =
     "  ackboard sweep scenarios/capacity.json --vary board.sqs.lease=10s..30s:10s --seeds 10";
 
 void add_axis(std::vector<SweepAxis>& axes, const std::string& text) {
-  Parsed<SweepAxis> axis = parse_axis(text);
-  if (!axis.value) throw CLI::ValidationError("--vary", axis.sentence);
-  const std::string& path = axis.value->path;
+  auto axis = parse_axis(text);
+  if (!axis) throw CLI::ValidationError("--vary", axis.error());
+  const std::string& path = axis->path;
   const auto current = [](std::string key) {
     for (const NameScope scope : {NameScope::worker, NameScope::measure, NameScope::expect})
       key = current_name(key, scope);
@@ -41,7 +41,7 @@ void add_axis(std::vector<SweepAxis>& axes, const std::string& text) {
   if (std::any_of(axes.begin(), axes.end(),
                   [&](const SweepAxis& each) { return current(each.path) == current(path); }))
     throw CLI::ValidationError("--vary", in_quotes(path) + " is varied twice; list its values in one option");
-  axes.push_back(std::move(*axis.value));
+  axes.push_back(std::move(*axis));
 }
 
 ExitStatus sweep_file(SweepArguments& arguments, Console& console) {
@@ -124,9 +124,8 @@ ExitStatus sweep_and_report(const SweepArguments& arguments, Console& console) {
   const auto refuse = [&](const std::string& why) {
     return report_bad_input(why, "", arguments.format, console);
   };
-  if (const std::string conflict = report_file_conflict(arguments.reports, {arguments.plan.file});
-      !conflict.empty())
-    return refuse(conflict);
+  if (const auto checked = check_report_files(arguments.reports, {arguments.plan.file}); !checked)
+    return refuse(checked.error());
   if (const auto errors = why_reports_are_unwritable(arguments.reports); !errors.empty())
     return worse(refuse(errors.front()), status_of_unwritable(arguments.reports));
   const Sweep sweep(arguments.plan, scenario_of_text);

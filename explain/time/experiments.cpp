@@ -45,7 +45,7 @@ std::optional<Experiment> Experiments::run(Intervention change) {
     has_refused_ = true;
     return std::nullopt;
   }
-  const std::optional<Board> board = make_board(changed_draft(*recipe_.board, change)).board;
+  const auto board = make_board(changed_draft(*recipe_.board, change));
   if (!board) return std::nullopt;
   std::vector<Injection> injected;
   for (std::size_t at = 0; at < recipe_.injected.size(); ++at) {

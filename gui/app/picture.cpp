@@ -128,7 +128,7 @@ std::string write_picture(Player& player, int width, int height, const std::file
       0)
     return say("There is not enough memory for the picture.");
   picture.resize(size);
-  return write_whole_file(file, picture, FileKind::picture);
+  return write_whole_file(file, picture, FileKind::picture).error_or("");
 }
 
 }  // namespace ackboard

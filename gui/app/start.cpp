@@ -50,7 +50,8 @@ std::string system_language() {
 // Before anything is drawn; most of all who forgets the picture's name must keep the scenario.
 std::string refusal_to_draw(const CommandLine& line) {
   std::error_code failed;
-  std::string refusal = line.picture.empty() ? "" : why_unwritable(line.picture, FileKind::picture);
+  std::string refusal =
+      line.picture.empty() ? "" : check_writable(line.picture, FileKind::picture).error_or("");
   if (!refusal.empty() && line.what.empty() && std::filesystem::exists(line.picture, failed))
     refusal += " " + say("To draw a scenario, name it first: ackboard-player SCENARIO --screenshot PICTURE");
   return refusal;

@@ -59,7 +59,7 @@ bool can_run_with(const Session& session, Node handler) {
   Node document = with_value(session.edits().document(), "", {"board", session.consumer(), "handler"},
                              std::move(handler));
   set_member(document, "faults", {});
-  return read_scenario(document_text(document), {}).problems.empty();
+  return read_scenario(document_text(document), {}).has_value();
 }
 
 // A card such as a locking read may need a transaction that begins before the card's place.

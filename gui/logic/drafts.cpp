@@ -44,7 +44,7 @@ std::string DraftFile::replace(const std::string& outdated, const Draft& draft) 
     if (each.text != outdated && each.text != draft.text) add(each);
   }
   set_member(file, "drafts", std::move(list));
-  return write_whole_file(file_, document_text(file), FileKind::own);
+  return write_whole_file(file_, document_text(file), FileKind::own).error_or("");
 }
 
 }  // namespace ackboard

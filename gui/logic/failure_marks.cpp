@@ -31,10 +31,10 @@ bool breaks_solution(const Level& level, const Variant& answer, const ChangeRule
   Node file = variant_file(level.solution, level.name, "", level.seed);
   file = with_value(std::move(file), "", {"board", rule.part, std::string(rule.spec->name)},
                     stated_value(answer, rule));
-  const ReadResult read =
+  const auto read =
       read_scenario(document_text(with_faults(std::move(file), "", faults_of(answer.document, ""))), {});
-  if (!read.scenario) return false;
-  const Variant& mixed = read.scenario->variants.front();
+  if (!read) return false;
+  const Variant& mixed = read->variants.front();
   return !run_and_judge(mixed.board, level.seed, mixed.goals).met;
 }
 

@@ -13,7 +13,7 @@ namespace {
 
 Value value_now(const ChangeRule& rule, const Session& session) {
   if (const Node* written = node_at(node_at(session.seen(), "board"), rule.part).find(rule.spec->name)) {
-    if (const Parsed<Value> read = read_value(*rule.spec, *written)) return *read.value;
+    if (const auto read = read_value(*rule.spec, *written)) return *read;
   }
   // The default may come from the part's product.
   const Board& run = session.board(0).playback.board();

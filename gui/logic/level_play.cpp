@@ -33,7 +33,7 @@ Node level_document(const Level& level) {
 std::span<const Level> built_in_levels() {
   static const std::vector<Level> levels = [] {
     std::vector<Level> read;
-    for (const LevelFile& file : level_files()) read.push_back(read_level(file.text).level.value());
+    for (const LevelFile& file : level_files()) read.push_back(read_level(file.text).value());
     for (const RetiredLevelFile& file : retired_level_files()) read.push_back(read_retired_level(file));
     return read;
   }();

@@ -26,7 +26,7 @@ bool comes_from_older_link(const BoardDraft& draft, const std::string& part, con
     if (draft.links[at].from != part && draft.links[at].to != part) continue;
     BoardDraft without = draft;
     without.links.erase(without.links.begin() + static_cast<std::ptrdiff_t>(at));
-    if (!has_problem(make_board(without).problems, problem)) return true;
+    if (!has_problem(make_board(without).error_or({}), problem)) return true;
   }
   return false;
 }
@@ -35,7 +35,7 @@ std::string why_not_link(BoardDraft draft, const std::vector<BoardProblem>& befo
                          const std::string& to) {
   const std::string path = "links." + std::to_string(draft.links.size());
   draft.links.push_back({from, to, protocol_kinds().front()});
-  for (const BoardProblem& problem : make_board(draft).problems) {
+  for (const BoardProblem& problem : make_board(draft).error_or({})) {
     if (problem.path == path) return say("The link {1}.", {said(problem.message)});
     for (const std::string* end : {&from, &to}) {
       if (problem.path == "board." + *end && !has_problem(before, problem) &&
@@ -52,7 +52,7 @@ std::vector<LinkOffer> link_offers(const Node& scenario, const std::string& part
   std::vector<Problem> ignored;
   BoardDraft draft = read_board_draft(Spot{scenario, {}, ignored}).value_or(BoardDraft{});
   draft.faults.clear();
-  const std::vector<BoardProblem> before = make_board(draft).problems;
+  const std::vector<BoardProblem> before = make_board(draft).error_or({});
   const auto why_not = [&](const std::string& from, const std::string& to) {
     const std::string why = why_not_link(draft, before, from, to);
     // The reader accepts a link from a provider that runs no handler, but nothing would use it.

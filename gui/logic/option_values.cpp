@@ -50,9 +50,9 @@ std::string take_options(const OptionValues& given, CommandLine& line) {
   line.asks_for_version = given.count("version") != 0;
   line.at_break = text("at") == "break";
   if (given.count("at") != 0 && !line.at_break) {
-    const Parsed<Duration> at = parse_duration(text("at"));
+    const auto at = parse_duration(text("at"));
     if (!at) return say("--at {1}: expected a time such as 2.5s, or break", {text("at")});
-    line.at = kStart + *at.value;
+    line.at = kStart + *at;
   }
   if (given.count("size") != 0 && !read_size(text("size"), line.width, line.height)) {
     return say(

@@ -207,7 +207,7 @@ std::string ProgressFile::save() {
   std::string told = read_or_set_aside(false, progress);
   if (file_.empty()) return told;
   const std::string text = progress_text(progress);
-  std::string fault = write_whole_file(file_, text, FileKind::own);
+  std::string fault = write_whole_file(file_, text, FileKind::own).error_or("");
   if (!fault.empty()) return fault;
   known_ = text;
   for (auto& level : progress.levels) level.second.has_new_board = false;

@@ -54,13 +54,13 @@ std::vector<Problem> problems_of_size(const Scenario& scenario) {
 
 std::vector<Problem> Session::open(std::string_view bytes, std::filesystem::path file) {
   const std::string text = as_utf8(bytes);
-  if (auto problem = encoding_problem(text, file.string())) return {std::move(*problem)};
-  ReadResult read = read_scenario_or_level(text, {});
+  if (auto checked = check_encoding(text, file.string()); !checked) return {std::move(checked.error())};
+  auto read = read_scenario_or_level(text, {});
   ParsedDocument parsed = parse_scenario_document(text);
-  if (read.scenario) {
-    if (auto problems = problems_of_size(*read.scenario); !problems.empty()) return problems;
-  } else if (!parsed.root || !parsed.problems.empty() || !is_only_unfinished(*parsed.root, read.problems)) {
-    return std::move(read.problems);
+  if (read) {
+    if (auto problems = problems_of_size(*read); !problems.empty()) return problems;
+  } else if (!parsed.root || !parsed.problems.empty() || !is_only_unfinished(*parsed.root, read.error())) {
+    return std::move(read.error());
   }
   edits_.emplace(std::move(*parsed.root));
   file_ = std::move(file);
@@ -125,7 +125,7 @@ void Session::replace_faults(const Node& faults, std::string name) {
 void Session::change_faults(const Node& document, const Node& faults, std::string name) {
   Node shared = with_faults(document, variant(), faults);
   // Another variant may not have the part.
-  const bool fits = read_scenario_or_level(document_text(shared), {}).problems.empty();
+  const bool fits = read_scenario_or_level(document_text(shared), {}).has_value();
   change(fits ? std::move(shared) : with_faults(document, variant(), faults, true), std::move(name));
 }
 
@@ -149,7 +149,8 @@ void Session::undo_all() {
 }
 
 std::string Session::save(const std::filesystem::path& file) {
-  std::string fault = write_whole_file(file, document_text(edits_->document()), FileKind::scenario);
+  std::string fault =
+      write_whole_file(file, document_text(edits_->document()), FileKind::scenario).error_or("");
   if (!fault.empty()) return fault;
   file_ = file;
   has_comments_ = false;
@@ -199,11 +200,10 @@ void Session::document_changed() {
   seen_ = seen_by(edits_->document(), variant());
   consumer_ = first_consumer(seen_);
   for (const Switch which : kSwitches) switches_[index(which)] = switch_state(seen_, which);
-  ReadResult read = read_scenario_or_level(document_text(edits_->document()), {});
-  problems_ = std::move(read.problems);
-  if (read.scenario) problems_ = problems_of_size(*read.scenario);
+  auto read = read_scenario_or_level(document_text(edits_->document()), {});
+  problems_ = read ? problems_of_size(*read) : std::move(read.error());
   if (!problems_.empty()) return;
-  scenario_ = std::move(read.scenario);
+  scenario_ = std::move(*read);
   run();
 }
 
@@ -225,9 +225,9 @@ void Session::add_other_variant(std::vector<Variant>& boards) {
     shown_ = order(0, in_hand_) < order(1, other) ? std::vector<std::size_t>{0, 1}
                                                   : std::vector<std::size_t>{1, 0};
   } else if (variants_.empty() && !has_switch_) {
-    ReadResult read = read_scenario_or_level(document_text(edits_->first()), {});
-    if (!read.scenario) return;
-    boards.push_back(std::move(read.scenario->variants.front()));
+    auto read = read_scenario_or_level(document_text(edits_->first()), {});
+    if (!read) return;
+    boards.push_back(std::move(read->variants.front()));
     boards.back().label = say("As you found it");
     shown_ = {1, 0};
   }
@@ -245,10 +245,9 @@ void Session::add_both_ways(std::vector<Variant>& boards, Switch which) {
     const SwitchState pressed = switch_state(twin, which);
     if (state_of(which) == SwitchState::partial || pressed == SwitchState::partial)
       twin = switched(scenario(), which, on);
-    ReadResult read =
-        read_scenario_or_level(document_text(with_scenario(edits_->document(), variant(), twin)), {});
-    if (!read.scenario) return boards.resize(1);
-    boards.push_back(std::move(read.scenario->variants[in_hand_]));
+    auto read = read_scenario_or_level(document_text(with_scenario(edits_->document(), variant(), twin)), {});
+    if (!read) return boards.resize(1);
+    boards.push_back(std::move(read->variants[in_hand_]));
   }
   for (Variant& board : boards) board.label = position_words(which, switch_state(board.document, which));
   shown_ = std::move(shown);

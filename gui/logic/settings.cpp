@@ -169,7 +169,7 @@ Settings with_changes(Settings kept, const Settings& before, const Settings& now
 }
 
 std::string write_settings(const std::filesystem::path& file, const Settings& settings) {
-  return write_whole_file(file, settings_text(settings), FileKind::own);
+  return write_whole_file(file, settings_text(settings), FileKind::own).error_or("");
 }
 
 }  // namespace ackboard

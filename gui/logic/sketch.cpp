@@ -151,7 +151,7 @@ Sketch sketch_of(const Session& session) {
   // The problems of other variants name their variant, and show once this one has none.
   Node alone = with_only_variant(session.edits().document(), session.variant());
   set_member(alone, kLevelMember, {});
-  const std::vector<Problem> own = read_scenario(document_text(alone), {}).problems;
+  const std::vector<Problem> own = read_scenario(document_text(alone), {}).error_or({});
   for (const Problem& problem : own) add_problem(sketch, scenario, problem);
   if (own.empty()) {
     for (const Problem& problem : session.problems())

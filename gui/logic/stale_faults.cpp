@@ -18,9 +18,9 @@ std::set<std::string> objections_to(const Node& fault, Node scenario) {
   faults.items.push_back(fault);
   set_member(scenario, "faults", std::move(faults));
   set_member(scenario, "more_faults", {});
-  const ReadResult read = read_scenario(document_text(scenario), {});
+  const auto read = read_scenario(document_text(scenario), {});
   std::set<std::string> paths;
-  for (const Problem& problem : read.scenario ? read.scenario->notes : read.problems) {
+  for (const Problem& problem : read ? read->notes : read.error()) {
     if (problem.path.starts_with("faults.0")) paths.insert(problem.path);
   }
   return paths;

@@ -19,8 +19,8 @@ std::string shown_value(const ParamField& field) {
   if (field.written.kind == Node::Kind::string) return field.written.text;
   if (field.written.kind == Node::Kind::null) return value_text(field.spec, field.usual);
   if (field.spec.may_be_list) return std::string(trimmed(document_text(field.written)));
-  const Parsed<Value> value = read_value(field.spec, field.written);
-  return value ? value_text(field.spec, *value.value) : field.written.text;
+  const auto value = read_value(field.spec, field.written);
+  return value ? value_text(field.spec, *value) : field.written.text;
 }
 
 Typed draw_boolean(Ui& ui, const ParamField& field, const std::string& shown) {
@@ -45,7 +45,7 @@ Typed draw_choice(Ui& ui, const ParamField& field, const std::string& shown) {
 }
 
 Typed draw_count_buttons(Ui& ui, const ParamField& field, const std::string& shown) {
-  const Parsed<std::int64_t> count = parse_amount(Quantity::count, shown);
+  const auto count = parse_amount(Quantity::count, shown);
   const auto small = [&](const char* sign, const char* what) {
     ImGui::SameLine(0, ui.px(4));
     return button(ui, sign, ButtonLook::plain, nullptr, field.name + what, {ImGui::GetFrameHeight(), 0});
@@ -53,8 +53,8 @@ Typed draw_count_buttons(Ui& ui, const ParamField& field, const std::string& sho
   const auto* bound = std::get_if<std::int64_t>(&field.spec.least);
   const std::int64_t least = bound != nullptr ? *bound : 0;
   Typed typed;
-  if (small("−", " less") && count && *count.value > least) typed = std::to_string(*count.value - 1);
-  if (small("+", " more")) typed = std::to_string(count ? *count.value + 1 : least);
+  if (small("−", " less") && count && *count > least) typed = std::to_string(*count - 1);
+  if (small("+", " more")) typed = std::to_string(count ? *count + 1 : least);
   return typed;
 }
 
@@ -78,9 +78,9 @@ std::optional<Node> typed_value(Player& player, const ParamSpec& spec, const std
   if (spec.type == ParamType::choice || spec.type == ParamType::part || spec.type == ParamType::name ||
       (value.kind != Node::Kind::array && spec.type == ParamType::arrivals))
     value = string_node(typed);
-  const Parsed<Value> read = read_value(spec, value);
+  const auto read = read_value(spec, value);
   if (read) return value;
-  player.tell(with_words(spec.name) + ": " + read.sentence, true);
+  player.tell(with_words(spec.name) + ": " + read.error(), true);
   return std::nullopt;
 }
 

@@ -111,7 +111,7 @@ void draw_save_file(Player& player) {
           : later("The whole scenario, with its faults and variants."));
   if (!saves || player.path[0] == '\0') return;
   player.path_wants_focus = true;
-  if (replaces && !asked && why_unwritable(file, FileKind::scenario).empty()) {
+  if (replaces && !asked && check_writable(file, FileKind::scenario)) {
     player.path_to_replace = file;
     return;
   }

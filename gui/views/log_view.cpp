@@ -65,7 +65,7 @@ void draw_in_full(const Player& player, const Chronicle& chronicle, std::optiona
 
 // Returns kNoJob unless the filter names a job of the board.
 JobId filtered_job(const Player& player) {
-  const std::int64_t job = parse_amount(Quantity::count, player.log_filter.data()).value.value_or(0);
+  const std::int64_t job = parse_amount(Quantity::count, player.log_filter.data()).value_or(0);
   const bool exists = job >= 1 && job <= player.session.board(0).playback.board().jobs;
   return exists ? JobId{static_cast<std::uint32_t>(job - 1)} : kNoJob;
 }

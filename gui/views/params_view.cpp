@@ -19,7 +19,7 @@ namespace {
 void set(Player& player, const std::string& part, const ParamSpec& spec, Node value) {
   std::string words = say("as it comes");
   if (value.kind != Node::Kind::null) {
-    const Value read = read_value(spec, value).value.value_or(Value{});
+    const Value read = read_value(spec, value).value_or(Value{});
     const std::string refused = player.refusal_of(part, spec, read);
     if (!refused.empty()) return player.tell(refused, true);
     words = value_text(spec, read);
@@ -63,7 +63,7 @@ void draw_param_table(Player& player, const std::string& part, ParamsShown shown
   for (const ParamSpec& spec : kind.params()) {
     const Node* product = spec.name == "product" ? written.find(spec.name) : nullptr;
     if (product == nullptr) continue;
-    if (const Parsed<Value> value = read_value(spec, *product)) spec.set(defaults, *value.value);
+    if (const auto value = read_value(spec, *product)) spec.set(defaults, *value);
   }
   ImGui::PushID(part.c_str());
   if (begin_params()) {

@@ -25,8 +25,8 @@ Stage::Run run_of(const Player& player, Variant variant) {
 
 // Returns nullptr if the file has an error.
 Stage::Run run_of_file(const Player& player, const Node& file) {
-  ReadResult read = read_scenario(document_text(file), {});
-  return read.scenario ? run_of(player, std::move(read.scenario->variants.front())) : nullptr;
+  auto read = read_scenario(document_text(file), {});
+  return read ? run_of(player, std::move(read->variants.front())) : nullptr;
 }
 
 Stage::Run run_with_fault(const Player& player, const Node& fault) {

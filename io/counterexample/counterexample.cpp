@@ -95,11 +95,11 @@ Node variant_file(const Variant& variant, const std::string& name, const std::st
 }
 
 std::optional<Variant> reread(Variant variant) {
-  const ReadResult read = read_scenario(document_text(variant_file(variant, variant.name, "", 1)), {});
-  if (!read.scenario) return std::nullopt;
+  const auto read = read_scenario(document_text(variant_file(variant, variant.name, "", 1)), {});
+  if (!read) return std::nullopt;
   // The default goal on applied jobs depends on how many there are.
-  variant.board = read.scenario->variants.front().board;
-  variant.goals = read.scenario->variants.front().goals;
+  variant.board = read->variants.front().board;
+  variant.goals = read->variants.front().goals;
   return variant;
 }
 

@@ -283,7 +283,7 @@ bool before(const Problem& left, const Problem& right) { return left.place < rig
 
 ParsedDocument parse_value(std::string_view text) {
   // The JSON library checks neither comments nor what follows a NUL.
-  if (auto problem = encoding_problem(text)) return {std::nullopt, {std::move(*problem)}};
+  if (auto checked = check_encoding(text); !checked) return {std::nullopt, {std::move(checked.error())}};
   ParsedDocument document = build_document(text);
   std::stable_sort(document.problems.begin(), document.problems.end(), before);
   return document;

@@ -86,10 +86,9 @@ void name_preset_calls(Node& patch, const Node& base, const Node& document) {
 }
 
 Scenario only_variant(const std::string& text, const std::string& name) {
-  ReadResult read = read_scenario(text, {.variants = {name}});
-  if (!read.scenario)
-    throw std::logic_error("the repaired file is invalid: " + read.problems.front().message);
-  return std::move(*read.scenario);
+  auto read = read_scenario(text, {.variants = {name}});
+  if (!read) throw std::logic_error("the repaired file is invalid: " + read.error().front().message);
+  return std::move(*read);
 }
 
 }  // namespace

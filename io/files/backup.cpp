@@ -6,6 +6,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include <expected>
 #include <system_error>
 #include <utility>
 
@@ -55,7 +56,8 @@ Backups::Backups(Announce announce)
 
 Backups::~Backups() { active_backups = outer_; }
 
-std::string Backups::protect(const std::filesystem::path& file, std::string_view text, FileKind kind) {
+std::expected<void, std::string> Backups::protect(const std::filesystem::path& file, std::string_view text,
+                                                  FileKind kind) {
   if (active_backups == nullptr) return {};
   const std::string content = read_whole_file(file).value_or("");
   if (content.empty() || content == text) return {};
@@ -71,9 +73,9 @@ std::string Backups::protect(const std::filesystem::path& file, std::string_view
   if (!std::filesystem::copy_file(file, copy, failed)) {
     std::error_code ignored;
     if (failed != std::errc::file_exists) std::filesystem::remove(copy, ignored);
-    return file.string() + " cannot be written: " + failed.message() +
-           (is_edited ? ". It may have your edits" : ". It is a finished report") +
-           ", so it needs a copy first.";
+    return std::unexpected(file.string() + " cannot be written: " + failed.message() +
+                           (is_edited ? ". It may have your edits" : ". It is a finished report") +
+                           ", so it needs a copy first.");
   }
   active_backups->announce_(
       file, is_edited ? "may have had your edits" : "was a finished report, unlike the new one", copy);

@@ -5,6 +5,7 @@
 // Copying the file, a Git checkout and some file systems lose the attribute.
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <string>
@@ -27,8 +28,9 @@ class Backups {
   Backups(const Backups&) = delete;
   Backups& operator=(const Backups&) = delete;
 
-  // Call this before `text` replaces the file. Returns an error if a copy is needed and cannot be made.
-  static std::string protect(const std::filesystem::path& file, std::string_view text, FileKind kind);
+  // Call this before `text` replaces the file. Fails if a copy is needed and cannot be made.
+  static std::expected<void, std::string> protect(const std::filesystem::path& file, std::string_view text,
+                                                  FileKind kind);
   // Records that Ackboard generated `text`, which is the content of the open file.
   static void seal(int descriptor, std::string_view text);
 

@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
+#include <expected>
 #include <fstream>
 #include <iterator>
 #include <random>
@@ -150,11 +151,12 @@ bool write_all(int descriptor, std::string_view text) {
 
 // A device (/dev/null, a terminal) keeps nothing that could be lost. One that takes nothing now is not waited
 // for, because a command that was told to stop would not.
-std::string write_to_device(const fs::path& file, std::string_view text) {
+std::expected<void, std::string> write_to_device(const fs::path& file, std::string_view text) {
   const int descriptor = ::open(file.c_str(), O_WRONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-  std::string fault = descriptor >= 0 && write_all(descriptor, text) ? "" : unwritable(file);
+  std::expected<void, std::string> written;
+  if (descriptor < 0 || !write_all(descriptor, text)) written = std::unexpected(unwritable(file));
   if (descriptor >= 0) ::close(descriptor);
-  return fault;
+  return written;
 }
 
 // The owner and the group too, where we may. Rights of a group are not handed to another one.
@@ -186,51 +188,55 @@ bool take_free_name(const fs::path& temporary, const fs::path& target) {
 
 }  // namespace
 
-std::string why_unwritable(const fs::path& file, FileKind kind) {
+std::expected<void, std::string> check_writable(const fs::path& file, FileKind kind) {
   struct stat there {};
   if (::stat(file.c_str(), &there) == 0) {
     if (S_ISCHR(there.st_mode)) return {};
     if (!S_ISREG(there.st_mode))
-      return say("{1} is not a regular file; choose another name.", {file.string()});
-    if (::access(file.c_str(), W_OK) != 0) return unwritable(file);
+      return std::unexpected(say("{1} is not a regular file; choose another name.", {file.string()}));
+    if (::access(file.c_str(), W_OK) != 0) return std::unexpected(unwritable(file));
     if (!is_of_kind(file, kind)) {
-      return say(why_no_other_kind(kind), {file.string()});
+      return std::unexpected(say(why_no_other_kind(kind), {file.string()}));
     }
   } else if (errno != ENOENT) {
-    return unwritable(file);
+    return std::unexpected(unwritable(file));
   }
-  return ::access(folder_of(end_of_links(file)).c_str(), W_OK | X_OK) == 0 ? "" : unwritable(file);
+  if (::access(folder_of(end_of_links(file)).c_str(), W_OK | X_OK) != 0)
+    return std::unexpected(unwritable(file));
+  return {};
 }
 
-std::string create_folder_of(const fs::path& file) {
+std::expected<void, std::string> create_folder_of(const fs::path& file) {
   std::error_code failed;
   fs::create_directories(folder_of(file), failed);
-  // If a file or a broken link has a folder's name, why_unwritable() gives the clearer reason.
+  // If a file or a broken link has a folder's name, check_writable() gives the clearer reason.
   if (!failed || failed == std::errc::file_exists) return {};
   errno = failed.value();
-  return unwritable(file);
+  return std::unexpected(unwritable(file));
 }
 
-std::string write_whole_file(const fs::path& file, std::string_view text, FileKind kind,
-                             Authorship authorship) {
+std::expected<void, std::string> write_whole_file(const fs::path& file, std::string_view text, FileKind kind,
+                                                  Authorship authorship) {
   const fs::path target = end_of_links(file);
   const fs::path folder = folder_of(target);
   const bool is_generated = authorship != Authorship::edited, is_created = authorship == Authorship::created;
   const bool gets_folder = kind == FileKind::own || kind == FileKind::trial_settings;
-  if (std::string fault = gets_folder ? create_folder_of(target) : ""; !fault.empty()) return fault;
-  if (std::string fault = why_unwritable(file, kind); !fault.empty()) return fault;
+  if (gets_folder) {
+    if (auto created = create_folder_of(target); !created) return created;
+  }
+  if (auto checked = check_writable(file, kind); !checked) return checked;
   struct stat there {};
   const bool is_there = ::stat(file.c_str(), &there) == 0;
   if (is_there && S_ISCHR(there.st_mode)) return write_to_device(file, text);
-  if (std::string fault = is_generated && !is_created ? Backups::protect(target, text, kind) : "";
-      !fault.empty())
-    return fault;
+  if (is_generated && !is_created) {
+    if (auto saved = Backups::protect(target, text, kind); !saved) return saved;
+  }
 
   const fs::path temporary = temporary_name(folder);
   const HeldSignals until_it_is_gone;
   const int descriptor =
       ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, is_there ? 0600 : 0666);
-  if (descriptor < 0) return unwritable(file);
+  if (descriptor < 0) return std::unexpected(unwritable(file));
   if (is_generated) Backups::seal(descriptor, text);
   const bool written = (!is_there || give_rights(descriptor, there)) && write_all(descriptor, text) &&
                        ::fsync(descriptor) == 0;
@@ -243,7 +249,7 @@ std::string write_whole_file(const fs::path& file, std::string_view text, FileKi
   }
   std::string fault = unwritable(file);
   ::unlink(temporary.c_str());
-  return fault;
+  return std::unexpected(std::move(fault));
 }
 
 bool is_there(const fs::path& file) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -32,15 +33,16 @@ inline constexpr std::string_view kSignOfCounterexample = "Found by ackboard sea
 
 // Writes the text to a temporary file in the same folder, forces it to the disk and renames it. Links stay
 // and are followed, also to a file that is not there yet; a file that is there keeps its rights. Makes the
-// folder of a file of our own. Returns a sentence that says what went wrong; empty if nothing did.
-std::string write_whole_file(const std::filesystem::path& file, std::string_view text, FileKind kind,
-                             Authorship authorship = Authorship::generated);
+// folder of a file of our own. Fails with a sentence that says what went wrong.
+std::expected<void, std::string> write_whole_file(const std::filesystem::path& file, std::string_view text,
+                                                  FileKind kind,
+                                                  Authorship authorship = Authorship::generated);
 
-// The same sentence, as far as it is known before. Touches nothing.
-std::string why_unwritable(const std::filesystem::path& file, FileKind kind);
+// Fails if write_whole_file() would, as far as that is known without writing. Touches nothing.
+std::expected<void, std::string> check_writable(const std::filesystem::path& file, FileKind kind);
 
-// Creates the missing folders above a file. Returns why the file cannot be written if that fails.
-std::string create_folder_of(const std::filesystem::path& file);
+// Creates the missing folders above a file. Fails with the reason why the file cannot be written.
+std::expected<void, std::string> create_folder_of(const std::filesystem::path& file);
 
 // Whether there is anything of this name, readable or not.
 bool is_there(const std::filesystem::path& file);

@@ -224,7 +224,7 @@ class BoardComparison {
       return add(std::move(difference));
     }
     const Node wanted = value_from_text(field.json);
-    difference.infrastructure = value_text(spec, read_value(spec, wanted).value.value_or(Value{}));
+    difference.infrastructure = value_text(spec, read_value(spec, wanted).value_or(Value{}));
     ++drift_.compared;
     if (stated == difference.infrastructure) return;
     const std::string shown = stated.empty() ? "no value" : stated;

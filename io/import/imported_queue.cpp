@@ -40,8 +40,8 @@ std::optional<std::int64_t> number_in(const Property& property, const NumberRule
   // YAML 1.1 reads a leading zero as octal, and other tools do not.
   const bool is_plain = digits.find_first_not_of("0123456789") == std::string_view::npos &&
                         (digits.size() == 1 || !digits.starts_with('0'));
-  const std::optional<std::int64_t> number = parse_amount(Quantity::count, digits).value;
-  if (is_plain && number && *number >= rule.least && *number <= rule.most) return number;
+  const auto number = parse_amount(Quantity::count, digits);
+  if (is_plain && number && *number >= rule.least && *number <= rule.most) return *number;
   reject(property.place, property.path,
          "Expected a whole number from " + std::to_string(rule.least) + " to " + std::to_string(rule.most) +
              ", in digits without leading zeros" +

@@ -66,7 +66,7 @@ std::string consumer_text(const std::string& file, const ImportedConsumer& consu
   std::vector<Row> rows =
       rows_of(file, consumer, {{"kind", "\"worker\"", ""}, {"product", "\"aws-lambda\"", ""}});
   for (const Field& field : consumer.fields) {
-    const std::int64_t workers = parse_amount(Quantity::count, field.json).value.value_or(0);
+    const std::int64_t workers = parse_amount(Quantity::count, field.json).value_or(0);
     if (field.parameter != "concurrency" || workers <= kWorkersOfOneCpu) continue;
     rows.push_back({"vcpu", std::to_string((workers + kWorkersOfOneCpu - 1) / kWorkersOfOneCpu),
                     "The simulator runs at most 50 workers on each."});

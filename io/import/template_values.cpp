@@ -320,9 +320,9 @@ Evaluated TemplateValues::select(const Node& argument) {
   for (const Evaluated* each : {&index, &list}) {
     if (!each->unknown.empty()) return unknown_at(argument.place, each->unknown);
   }
-  const Parsed<std::int64_t> at = parse_amount(Quantity::count, index.text);
-  if (at && *at.value < static_cast<std::int64_t>(list.items.size()))
-    return list.items[static_cast<std::size_t>(*at.value)];
+  const auto at = parse_amount(Quantity::count, index.text);
+  if (at && *at < static_cast<std::int64_t>(list.items.size()))
+    return list.items[static_cast<std::size_t>(*at)];
   if (!list.items.empty() && !list.items.back().unknown.empty())
     return unknown_at(argument.place, list.items.back().unknown);
   reject(argument.place, "", "The list of Fn::Select has no item at this index.");

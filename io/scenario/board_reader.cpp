@@ -363,19 +363,20 @@ std::optional<Board> read_board(const Spot& document, KnownLists* known) {
   const std::size_t before = document.problems.size();
   const std::optional<BoardDraft> draft = DraftReader(document, known).read();
   if (!draft) return std::nullopt;
-  BoardResult result = make_board(*draft);
+  auto board = make_board(*draft);
   std::set<std::string, std::less<>> wrong;  // elements that were complained about already
   for (std::size_t at = before; at < document.problems.size(); ++at) {
     wrong.emplace(element_of(document.problems[at].path));
   }
   const bool has_stand_in = std::any_of(
       wrong.begin(), wrong.end(), [](const std::string& element) { return element.starts_with("board."); });
-  for (BoardProblem& problem : result.problems) {
+  for (BoardProblem& problem : board.error_or({})) {
     const bool follows =
         wrong.contains(element_of(problem.path)) || (has_stand_in && depends_on_parameters(problem.path));
     if (!follows) document.problems.push_back(located(document.node, *draft, std::move(problem)));
   }
-  return document.problems.size() == before ? std::move(result.board) : std::nullopt;
+  if (!board || document.problems.size() != before) return std::nullopt;
+  return std::move(*board);
 }
 
 }  // namespace ackboard

@@ -1,6 +1,7 @@
 #include "io/scenario/scenario.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <map>
 
 #include "io/document/error_limit.hpp"
@@ -42,7 +43,7 @@ class ScenarioReader {
     }
   }
 
-  ReadResult read(std::vector<Problem> parsing) {
+  std::expected<Scenario, std::vector<Problem>> read(std::vector<Problem> parsing) {
     problems_.add_of_text(std::move(parsing));
     std::vector<Problem> of_file;
     WrittenKeys keys;
@@ -81,15 +82,15 @@ class ScenarioReader {
     }
     name_settings(scenario.notes, options_.set);
 
-    ReadResult result{std::nullopt, problems_.merged()};
-    cut_to_error_limit(result.problems);
-    keys.restore(result.problems);
+    std::vector<Problem> problems = problems_.merged();
+    cut_to_error_limit(problems);
+    keys.restore(problems);
     keys.restore(scenario.notes);
     scenario.notes.insert(scenario.notes.begin(), keys.notes().begin(), keys.notes().end());
-    for (Problem& problem : result.problems) restore_settings(problem);
+    for (Problem& problem : problems) restore_settings(problem);
     for (Problem& note : scenario.notes) restore_settings(note);
-    if (result.problems.empty()) result.scenario = std::move(scenario);
-    return result;
+    if (!problems.empty()) return std::unexpected(std::move(problems));
+    return scenario;
   }
 
  private:
@@ -415,11 +416,12 @@ Variant for_search(Variant variant) {
   return variant;
 }
 
-ReadResult read_scenario(std::string_view text, const ReadOptions& options) {
+std::expected<Scenario, std::vector<Problem>> read_scenario(std::string_view text,
+                                                            const ReadOptions& options) {
   ParsedDocument document = parse_document(text);
   if (!document.root) {
     cut_to_error_limit(document.problems);
-    return {std::nullopt, std::move(document.problems)};
+    return std::unexpected(std::move(document.problems));
   }
   return ScenarioReader(std::move(*document.root), options).read(std::move(document.problems));
 }

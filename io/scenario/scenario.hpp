@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <optional>
 #include <string>
@@ -103,11 +104,6 @@ struct ReadOptions {
   SwitchRequest switches{};
 };
 
-struct ReadResult {
-  std::optional<Scenario> scenario;
-  std::vector<Problem> problems;  // sorted by place; empty exactly if there is a scenario
-};
-
 // Whether the variant has "outcomes", and no goal of its own on them. That counts as a written goal.
 bool has_default_goal_on_outcomes(const Variant& variant);
 
@@ -115,7 +111,9 @@ bool has_default_goal_on_outcomes(const Variant& variant);
 // ...}. Of the member "search", its document keeps only the assumptions.
 Variant for_search(Variant variant);
 
-// Never throws on bad input. Variants that the options leave out are judged too, as the file has them.
-ReadResult read_scenario(std::string_view text, const ReadOptions& options);
+// Fails with at least one problem, sorted by place, and never throws on bad input. Variants that the options
+// leave out are judged too, as the file has them.
+std::expected<Scenario, std::vector<Problem>> read_scenario(std::string_view text,
+                                                            const ReadOptions& options);
 
 }  // namespace ackboard

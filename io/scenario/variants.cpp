@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <expected>
 #include <map>
 #include <optional>
 #include <set>
@@ -30,8 +31,8 @@ void check_version(const Spot& document) {
   const std::optional<Spot> version = document.find("version");
   if (!version) return document.complain("\"version\" is missing; expected \"version\": 1.");
   const auto number = version->node.is_number() ? parse_amount(Quantity::count, plain_number(version->node))
-                                                : Parsed<std::int64_t>{};
-  const bool known = number && *number.value == 1;
+                                                : std::unexpected(AmountError{});
+  const bool known = number && *number == 1;
   if (!known) version->complain_expected("version 1, the only one that this program reads");
 }
 
@@ -62,8 +63,8 @@ std::uint64_t read_seed(const Spot& document) {
   const std::optional<Spot> seed = document.find("seed");
   if (!seed) return ScenarioHead{}.seed;
   const auto number = seed->node.is_number() ? parse_amount(Quantity::count, plain_number(seed->node))
-                                             : Parsed<std::int64_t>{};
-  if (number) return static_cast<std::uint64_t>(*number.value);
+                                             : std::unexpected(AmountError{});
+  if (number) return static_cast<std::uint64_t>(*number);
   seed->complain_expected("a whole number from 0 to 9223372036854775807");
   return 0;
 }
@@ -126,7 +127,7 @@ std::size_t elements_of(const Node& file, const Node& variant) {
       std::size_t& count = replicas.try_emplace(part.name, 1).first->second;
       const Node& stated = node_at(part.value, "replicas");
       if (!stated.is_number()) continue;
-      const std::int64_t number = parse_amount(Quantity::count, plain_number(stated)).value.value_or(1);
+      const std::int64_t number = parse_amount(Quantity::count, plain_number(stated)).value_or(1);
       count = static_cast<std::size_t>(std::clamp<std::int64_t>(number, 1, kMostReplicas));
     }
   }

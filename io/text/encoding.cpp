@@ -4,6 +4,7 @@
 #include <utf8/unchecked.h>
 
 #include <cstdint>
+#include <expected>
 #include <iterator>
 
 #include "io/document/syntax.hpp"
@@ -42,27 +43,28 @@ std::string as_utf8(std::string_view bytes) {
   return std::string(bytes);
 }
 
-std::optional<Problem> encoding_problem(std::string_view text, const std::string& file) {
+std::expected<void, Problem> check_encoding(std::string_view text, const std::string& file) {
   const std::string_view before_nul = text.substr(0, text.find('\0'));
   const auto end = utf8::find_invalid(before_nul.begin(), before_nul.end());
   const std::string_view valid = text.substr(0, static_cast<std::size_t>(end - before_nul.begin()));
-  if (valid.size() == text.size()) return std::nullopt;
+  if (valid.size() == text.size()) return {};
   TextCursor cursor(valid);
   cursor.pass(valid.size());
   if (text.substr(valid.size()) == kDamagedUtf16)
-    return Problem{cursor.place(), "",
-                   "This UTF-16 file has only half a character here. Restore the file, or save it again.",
-                   ""};
+    return std::unexpected(
+        Problem{cursor.place(), "",
+                "This UTF-16 file has only half a character here. Restore the file, or save it again.", ""});
   std::string command = "iconv -f ENCODING -t UTF-8";
   if (!file.empty() && file != "-") {
     const std::string original = file_word(file), converted = file_word(file + ".utf8");
     command += " " + original + " > " + converted + " && mv " + converted + " " + original;
   }
-  return Problem{cursor.place(), "",
-                 "This byte is not UTF-8 text. Replace ENCODING with the file's encoding, such as "
-                 "WINDOWS-1252 or UTF-16LE, and run `" +
-                     command + "`.",
-                 ""};
+  return std::unexpected(
+      Problem{cursor.place(), "",
+              "This byte is not UTF-8 text. Replace ENCODING with the file's encoding, such as "
+              "WINDOWS-1252 or UTF-16LE, and run `" +
+                  command + "`.",
+              ""});
 }
 
 void append_utf8(std::string& text, char32_t code) {

@@ -1,7 +1,7 @@
 // Decodes text files. Ackboard reads UTF-8, and UTF-16 that starts with a byte order mark.
 #pragma once
 
-#include <optional>
+#include <expected>
 #include <string>
 #include <string_view>
 
@@ -14,9 +14,9 @@ namespace ackboard {
 // it.
 std::string as_utf8(std::string_view bytes);
 
-// Reports the first byte of `text` that is NUL or not UTF-8, with the command that converts `file`.
+// Fails at the first byte of `text` that is NUL or not UTF-8, with the command that converts `file`.
 // `text` is a result of as_utf8(). `file` is empty or "-" if the text has no file.
-std::optional<Problem> encoding_problem(std::string_view text, const std::string& file = {});
+std::expected<void, Problem> check_encoding(std::string_view text, const std::string& file = {});
 
 void append_utf8(std::string& text, char32_t code);
 

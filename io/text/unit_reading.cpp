@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <expected>
 #include <initializer_list>
 #include <limits>
 #include <numeric>
@@ -21,7 +22,7 @@
 namespace ackboard {
 namespace {
 
-using Amount = Parsed<std::int64_t>;
+using Amount = std::expected<std::int64_t, AmountError>;
 
 constexpr std::int64_t kLargest = std::numeric_limits<std::int64_t>::max();
 constexpr std::size_t kMostDigits = 18;  // the largest power of ten that fits 64 bits
@@ -61,15 +62,15 @@ std::optional<AmountTerm> take_term(Quantity quantity, std::string_view& text) {
 }
 
 // {1} is the text.
-Amount amount_error(std::string_view text, std::string_view english, std::string_view second = {},
-                    std::string_view third = {}) {
-  return {std::nullopt, say(english, {in_quotes(text), second, third}), false};
+std::unexpected<AmountError> amount_error(std::string_view text, std::string_view english,
+                                          std::string_view second = {}, std::string_view third = {}) {
+  return std::unexpected(AmountError{say(english, {in_quotes(text), second, third})});
 }
 
 Amount out_of_range(std::string_view text, std::string_view english, std::string_view second) {
-  Amount amount = amount_error(text, english, second);
-  amount.out_of_range = true;
-  return amount;
+  auto failure = amount_error(text, english, second);
+  failure.error().out_of_range = true;
+  return failure;
 }
 
 std::string unit_list(const QuantityRow& row) {
@@ -120,7 +121,7 @@ Amount measure(const QuantityRow& row, const UnitRow& unit, std::string_view tex
   const std::int64_t rest = scaled % unit.divisor;
   const std::int64_t amount = scaled / unit.divisor + (rest * 2 >= unit.divisor ? 1 : 0);
   if (amount == 0 && scaled > 0) return too_fine(row, text);
-  return {amount, {}, false};
+  return amount;
 }
 
 // Proposes the unit that brings the number closest to `typical`. The candidates are the units that people
@@ -191,7 +192,8 @@ Amount wrong_unit(Quantity quantity, std::string_view text, const AmountTerm& te
 }
 
 // Rejects a separator between digits. "1,500" is 1500 in English and 1.5 in German.
-std::optional<Amount> separator_error(Quantity quantity, std::string_view text, const std::string& plain) {
+std::expected<void, AmountError> check_separators(Quantity quantity, std::string_view text,
+                                                  const std::string& plain) {
   const auto is_separator_at = [&plain](std::size_t at) {
     return at > 0 && at + 1 < plain.size() && is_digit(plain[at - 1]) && is_digit(plain[at + 1]) &&
            std::string_view(", _'").find(plain[at]) != std::string_view::npos;
@@ -209,7 +211,7 @@ std::optional<Amount> separator_error(Quantity quantity, std::string_view text, 
     std::string_view rest = std::string_view(plain).substr(at + 1);
     are_thousands = are_thousands && take_digits(rest).size() == 3;
   }
-  if (separators == 0) return std::nullopt;
+  if (separators == 0) return {};
   const bool has_point = plain.find('.') != std::string::npos;
   const bool may_be_decimal =
       separators == 1 && plain[last] == ',' && !has_point && quantity != Quantity::count;
@@ -248,34 +250,35 @@ Amount sum_of_terms(Quantity quantity, std::string_view text, std::string_view r
     }
     Amount amount = measure(row, *unit, text, *term);
     if (!amount) return amount;
-    if (*amount.value > kLargest - sum) return too_large(*unit, text);
-    sum += *amount.value;
+    if (*amount > kLargest - sum) return too_large(*unit, text);
+    sum += *amount;
     previous = unit;
   } while (!rest.empty());
-  return {sum, {}, false};
+  return sum;
 }
 
 }  // namespace
 
 Amount parse_amount(Quantity quantity, std::string_view text, std::int64_t typical) {
   const std::string plain = with_plain_spaces(text);
-  if (std::optional<Amount> error = separator_error(quantity, text, plain)) return std::move(*error);
+  if (auto checked = check_separators(quantity, text, plain); !checked)
+    return std::unexpected(std::move(checked.error()));
   std::string standard = in_standard_notation(quantity, plain);
   if (standard.starts_with('.')) standard.insert(0, 1, '0');
   const bool is_negative = standard.starts_with('-');
   Amount amount =
       sum_of_terms(quantity, text, std::string_view(standard).substr(is_negative ? 1 : 0), typical);
-  if (is_negative && (amount || amount.out_of_range))
+  if (is_negative && (amount || amount.error().out_of_range))
     return out_of_range(text, later("{1} is negative; expected at least {2}."), quantity_row(quantity).zero);
   return amount;
 }
 
 Amount parse_amount(Quantity quantity, std::string_view text) { return parse_amount(quantity, text, 0); }
 
-Parsed<Duration> parse_duration(std::string_view text) {
+std::expected<Duration, std::string> parse_duration(std::string_view text) {
   Amount amount = parse_amount(Quantity::duration, text);
-  if (!amount) return {std::nullopt, std::move(amount.sentence), amount.out_of_range};
-  return {Duration{*amount.value}, {}, false};
+  if (!amount) return std::unexpected(std::move(amount.error().sentence));
+  return Duration{*amount};
 }
 
 bool looks_like_amount(Quantity quantity, std::string_view text) {

@@ -7,7 +7,7 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
+#include <expected>
 #include <string>
 #include <string_view>
 
@@ -25,19 +25,14 @@ enum class Quantity : std::uint8_t {
   rate,        // millionths a second: /ms, /s, /min, /h
 };
 
-// A value, or the sentence that says what is wrong with the text and what was expected.
-template <class T>
-struct Parsed {
-  std::optional<T> value;
-  std::string sentence;
-  bool out_of_range = false;  // it is an amount, but a negative one or one that 64 bits cannot hold
-
-  explicit operator bool() const { return value.has_value(); }
+struct AmountError {
+  std::string sentence;       // what is wrong with the text, and what was expected
+  bool out_of_range = false;  // the text is an amount, but a negative one or one that 64 bits cannot hold
 };
 
 // Amounts are at least 0.
-Parsed<std::int64_t> parse_amount(Quantity quantity, std::string_view text);
-Parsed<Duration> parse_duration(std::string_view text);
+std::expected<std::int64_t, AmountError> parse_amount(Quantity quantity, std::string_view text);
+std::expected<Duration, std::string> parse_duration(std::string_view text);
 
 // Exactly this amount, short, in the largest unit that suits: "150 ms", "1.5 s", "90 s", "512 MiB", "0.5%".
 // Reading it gives the amount back.

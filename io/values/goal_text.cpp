@@ -138,17 +138,19 @@ class GoalReader {
       spot_.complain_expected(form_of(measure_.unit), nearest_name(text, kWords));
       return std::nullopt;
     }
-    Parsed<std::int64_t> parsed = parse_amount(quantity_, trimmed(text));
-    if (!parsed) spot_.complain(std::move(parsed.sentence));
+    auto parsed = parse_amount(quantity_, trimmed(text));
+    if (!parsed) {
+      spot_.complain(std::move(parsed.error().sentence));
+      return std::nullopt;
+    }
     // 1 would be all of them, where most people mean one in a hundred.
-    if (quantity_ == Quantity::ratio && parsed.value.value_or(0) != 0 &&
-        is_digit(with_plain_spaces(text).back())) {
+    if (quantity_ == Quantity::ratio && *parsed != 0 && is_digit(with_plain_spaces(text).back())) {
       spot_.complain(in_quotes(trimmed(text)) + " has no percent sign; write \"" +
-                     std::string(trimmed(text)) + "%\", or \"" + exact_text(quantity_, *parsed.value) +
+                     std::string(trimmed(text)) + "%\", or \"" + exact_text(quantity_, *parsed) +
                      "\" if you mean a fraction.");
       return std::nullopt;
     }
-    return parsed.value;
+    return *parsed;
   }
 
   const MeasureKind& measure_;

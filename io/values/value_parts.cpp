@@ -44,13 +44,13 @@ std::string range_text(const ParamSpec& spec, Quantity quantity) {
 
 std::optional<std::int64_t> checked_amount(const ParamSpec& spec, Quantity quantity, std::string_view text,
                                            const Spot& spot) {
-  const Parsed<std::int64_t> parsed = parse_amount(quantity, text, bound_of(spec.standard).value_or(0));
-  if (!parsed && !parsed.out_of_range) {
-    spot.complain(parsed.sentence);
+  const auto parsed = parse_amount(quantity, text, bound_of(spec.standard).value_or(0));
+  if (!parsed && !parsed.error().out_of_range) {
+    spot.complain(parsed.error().sentence);
     return std::nullopt;
   }
-  const bool fits = parsed && *parsed.value >= least_of(spec) && *parsed.value <= most_of(spec, quantity);
-  if (fits) return parsed.value;
+  const bool fits = parsed && *parsed >= least_of(spec) && *parsed <= most_of(spec, quantity);
+  if (fits) return *parsed;
   std::string expected = range_text(spec, quantity);
   if (!spec.endless.empty()) expected = say("{1} or {2}", {expected, in_quotes(spec.endless)});
   spot.complain_expected(expected);
@@ -184,7 +184,7 @@ constexpr std::int64_t kNanosecondsTimesRate =
 std::int64_t reciprocal(std::int64_t value) { return (kNanosecondsTimesRate + value / 2) / value; }
 
 std::optional<Arrivals> read_every(const ParamSpec& spec, std::string_view text, const Spot& spot) {
-  if (parse_duration(text).value == Duration{}) {
+  if (parse_duration(text) == Duration{}) {
     spot.complain(say("The interval between arrivals is zero; write \"at once\"."));
     return std::nullopt;
   }
@@ -195,16 +195,16 @@ std::optional<Arrivals> read_every(const ParamSpec& spec, std::string_view text,
 }
 
 std::optional<Arrivals> read_poisson(std::string_view text, const Spot& spot) {
-  const Parsed<std::int64_t> rate = parse_amount(Quantity::rate, text);
-  if (!rate && !rate.out_of_range) {
-    spot.complain(rate.sentence);
+  const auto rate = parse_amount(Quantity::rate, text);
+  if (!rate && !rate.error().out_of_range) {
+    spot.complain(rate.error().sentence);
     return std::nullopt;
   }
-  if (!rate || *rate.value == 0 || reciprocal(*rate.value) == 0) {
+  if (!rate || *rate == 0 || reciprocal(*rate) == 0) {
     spot.complain_expected(say("a rate above 0/s and up to 1000000000/s"));
     return std::nullopt;
   }
-  return Arrivals{Arrivals::Shape::poisson, Duration{reciprocal(*rate.value)}, {}};
+  return Arrivals{Arrivals::Shape::poisson, Duration{reciprocal(*rate)}, {}};
 }
 
 std::optional<Duration> read_moment(const ParamSpec& spec, const Spot& spot) {

@@ -1,5 +1,6 @@
 #include "io/values/value_text.hpp"
 
+#include <expected>
 #include <limits>
 #include <variant>
 
@@ -51,9 +52,8 @@ std::optional<Value> read_integer(const ParamSpec& spec, const Spot& spot) {
   const std::string text = spot.node.is_number() ? plain_number(spot.node) : "";
   const bool is_negative = text.starts_with('-');
   const auto size = parse_amount(Quantity::count, text.substr(is_negative ? 1 : 0));
-  if (size && *size.value <= std::get<std::int64_t>(spec.most))
-    return Value{is_negative ? -*size.value : *size.value};
-  spot.complain_expected(size || size.out_of_range ? bounds_text(spec) : form_text(spec));
+  if (size && *size <= std::get<std::int64_t>(spec.most)) return Value{is_negative ? -*size : *size};
+  spot.complain_expected(size || size.error().out_of_range ? bounds_text(spec) : form_text(spec));
   return std::nullopt;
 }
 
@@ -148,11 +148,11 @@ std::optional<Value> read_value(const ParamSpec& spec, const Spot& spot) {
   }
 }
 
-Parsed<Value> read_value(const ParamSpec& spec, const Node& node) {
+std::expected<Value, std::string> read_value(const ParamSpec& spec, const Node& node) {
   std::vector<Problem> problems;
   std::optional<Value> value = read_value(spec, Spot{node, {}, problems});
-  if (problems.empty()) return {std::move(value), {}, false};
-  return {std::nullopt, std::move(problems.front().message), false};
+  if (!problems.empty()) return std::unexpected(std::move(problems.front().message));
+  return std::move(value).value();
 }
 
 std::string value_text(const ParamSpec& spec, const Value& value) { return std::visit(Writer{spec}, value); }

@@ -3,6 +3,7 @@
 // What a value may be follows from its declaration alone, so that a new parameter needs nothing here.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 
@@ -19,8 +20,8 @@ namespace ackboard {
 // node's text.
 std::optional<Value> read_value(const ParamSpec& spec, const Spot& spot);
 
-// The same for a value by itself: the sentence is about the first fault.
-Parsed<Value> read_value(const ParamSpec& spec, const Node& node);
+// Reads a value that is not part of a document. Fails with the first error in it.
+std::expected<Value, std::string> read_value(const ParamSpec& spec, const Node& node);
 
 // The value in its shortest form: "150 ms", "unlimited", "id_check", ["begin", {"step": "check", "takes": "1
 // ms"}]. Put into a scenario with value_from_text(), it is read back as the same value. Empty if it is not

@@ -172,7 +172,7 @@ std::vector<Value> used_values(const Node& document, const ChangeRule& rule) {
     for (const std::string_view name : {kBoard, std::string_view(rule.part), rule.spec->name})
       node = node != nullptr ? node->find(name) : nullptr;
     if (node == nullptr) return;
-    if (const Parsed<Value> read = read_value(*rule.spec, *node)) values.push_back(*read.value);
+    if (const auto read = read_value(*rule.spec, *node)) values.push_back(*read);
   };
   add_from(&document);
   if (const Node* variants = document.find("variants")) {

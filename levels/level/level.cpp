@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <expected>
 #include <stdexcept>
 #include <system_error>
 #include <utility>
@@ -21,23 +22,24 @@ const Variant& variant_named(const Scenario& scenario, std::string_view name) {
 
 }  // namespace
 
-ReadResult read_scenario_or_level(std::string_view text, ReadOptions options) {
+std::expected<Scenario, std::vector<Problem>> read_scenario_or_level(std::string_view text,
+                                                                     ReadOptions options) {
   options.read_level = read_lesson;
   return read_scenario(text, options);
 }
 
-LevelResult read_level(std::string_view text) {
+std::expected<Level, std::vector<Problem>> read_level(std::string_view text) {
   Lesson lesson;
   ReadOptions options;
   options.read_level = [&](const Spot& document, const Spot& level) {
     lesson = read_lesson(document, level);
   };
-  ReadResult read = read_scenario(text, options);
-  if (!read.scenario) return {std::nullopt, std::move(read.problems)};
-  Scenario& scenario = *read.scenario;
+  auto read = read_scenario(text, options);
+  if (!read) return std::unexpected(std::move(read.error()));
+  Scenario& scenario = *read;
   if (!scenario.is_level) {
-    return {std::nullopt,
-            {{{}, "", in_quotes(kLevelMember) + " is missing: this is a scenario, not a level.", ""}}};
+    return std::unexpected(std::vector<Problem>{
+        {{}, "", in_quotes(kLevelMember) + " is missing: this is a scenario, not a level.", ""}});
   }
   if (lesson.is_first_format) {
     for (Variant& variant : scenario.variants)
@@ -54,7 +56,7 @@ LevelResult read_level(std::string_view text) {
   for (const TriedAnswer& answer : level.lesson.answers) {
     level.answers.push_back(variant_named(scenario, answer.variant));
   }
-  return {std::move(level), {}};
+  return level;
 }
 
 const Chapter& chapter_of(std::size_t level) {
@@ -84,21 +86,23 @@ std::string nearest_level(std::string_view wrong) {
 ScenarioFile scenario_of_text(const std::string& file, std::string text, const ReadOptions& options) {
   ScenarioFile result{file, file == "-" ? "standard input" : file, std::move(text), {}, {}};
   result.text = as_utf8(result.text);
-  if (std::optional<Problem> problem = encoding_problem(result.text, file)) {
-    result.problems.push_back(std::move(*problem));
+  if (auto checked = check_encoding(result.text, file); !checked) {
+    result.problems.push_back(std::move(checked.error()));
     return result;
   }
-  ReadResult read = read_scenario_or_level(result.text, options);
-  result.problems = std::move(read.problems);
-  if (result.problems.empty()) result.scenario = std::move(read.scenario);
+  if (auto read = read_scenario_or_level(result.text, options)) {
+    result.scenario = std::move(*read);
+  } else {
+    result.problems = std::move(read.error());
+  }
   return result;
 }
 
 Level built_in_level(std::size_t at) {
   const LevelFile& file = level_files()[at];
-  LevelResult read = read_level(file.text);
-  if (read.level) return std::move(*read.level);
-  const Problem& problem = read.problems.front();
+  auto read = read_level(file.text);
+  if (read) return std::move(*read);
+  const Problem& problem = read.error().front();
   throw std::logic_error("level " + std::string(file.name) + ", " + place_text(problem.place) + ", " +
                          problem.path + ": " + problem.message);
 }

@@ -1,8 +1,8 @@
 // Levels: scenarios that a person solves. A level is a scenario file with one member more, "level", which
 // says what it teaches, what may be changed and what counts as solved.
 //
-//   const LevelResult read = read_level(level_files()[0].text);
-//   show(read.level->lesson.story, read.level->untouched.board);
+//   const auto read = read_level(level_files()[0].text);
+//   show(read->lesson.story, read->untouched.board);
 //
 // The board of the file is the one that the player finds. Its variants are "untouched", "solution", and the
 // answers that people try, so `ackboard run` shows them side by side.
@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <span>
 #include <string>
@@ -37,16 +38,12 @@ struct Level {
   bool is_retired = false;
 };
 
-struct LevelResult {
-  std::optional<Level> level;
-  std::vector<Problem> problems;  // sorted by place; empty exactly if there is a level
-};
-
-// Never throws on bad input.
-LevelResult read_level(std::string_view text);
+// Fails with at least one problem, sorted by place, and never throws on bad input.
+std::expected<Level, std::vector<Problem>> read_level(std::string_view text);
 
 // Reads a file as a scenario. If it is a level, errors in its member "level" are reported too.
-ReadResult read_scenario_or_level(std::string_view text, ReadOptions options);
+std::expected<Scenario, std::vector<Problem>> read_scenario_or_level(std::string_view text,
+                                                                     ReadOptions options);
 // Calls read_scenario_or_level() on a text in any encoding. `file` is a path, or "-" for standard input.
 ScenarioFile scenario_of_text(const std::string& file, std::string text, const ReadOptions& options);
 

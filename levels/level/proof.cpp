@@ -323,8 +323,8 @@ Proof prove_in_its_place(const Level& level, ProofOptions options) {
   for (std::size_t at = 0; at < files.size(); ++at) {
     if (files[at].name != level.name || level.lesson.is_first_format) continue;
     options.is_first = at == 0;
-    if (at > 0) options.neighbours.push_back(*read_level(files[at - 1].text).level);
-    if (at + 1 < files.size()) options.neighbours.push_back(*read_level(files[at + 1].text).level);
+    if (at > 0) options.neighbours.push_back(*read_level(files[at - 1].text));
+    if (at + 1 < files.size()) options.neighbours.push_back(*read_level(files[at + 1].text));
   }
   return prove(level, options);
 }

@@ -274,10 +274,9 @@ class CensusTaker {
     const std::uint64_t end = std::min(combinations(handlers_), (block + 1) * kBlock);
     for (std::uint64_t at = block * kBlock; at < end && !gives_up(); ++at) {
       for (const Change& change : combination(handlers_, at)) set(*draft, change);
-      const BoardResult made = make_board(*draft);
-      if (!made.board || handler_steps(*made.board) > most_steps_) continue;
-      if (trial.holds_on(*made.board))
-        ++boards[{made.board->monthly_cost_micro_usd(), handler_steps(*made.board)}];
+      const auto made = make_board(*draft);
+      if (!made || handler_steps(*made) > most_steps_) continue;
+      if (trial.holds_on(*made)) ++boards[{made->monthly_cost_micro_usd(), handler_steps(*made)}];
     }
     events_ += trial.events();
     const std::scoped_lock lock(mutex_);

@@ -54,9 +54,9 @@ Variant variant_of(const std::string& file, const std::string& name) {
   const std::string text{std::istreambuf_iterator<char>(input), {}};
   ReadOptions options;
   options.variants = {name};
-  ReadResult result = read_scenario(text, options);
-  REQUIRE(result.scenario);
-  return result.scenario->variants.front();
+  auto result = read_scenario(text, options);
+  REQUIRE(result);
+  return result->variants.front();
 }
 
 template <class Act>
@@ -135,9 +135,9 @@ TEST_CASE("a variant takes no memory for the long lists that it does not change"
     for (int at = 1; at < 1000; ++at) text += ", \"" + std::to_string(at) + "\": {" + change + "}";
     text += "}}";
     const std::uint64_t before = allocated_bytes;
-    const ReadResult result = read_scenario(text, {});
-    REQUIRE(result.scenario);
-    CHECK(result.scenario->variants.size() == 1000);
+    const auto result = read_scenario(text, {});
+    REQUIRE(result);
+    CHECK(result->variants.size() == 1000);
     return allocated_bytes - before;
   };
   for (const std::string change :

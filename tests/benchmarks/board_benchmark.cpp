@@ -26,9 +26,9 @@ Variant variant_of(const std::string& file, const std::string& variant, const st
   ReadOptions options;
   options.variants = {variant};
   if (!jobs.empty()) options.set.emplace_back("board.users.jobs", jobs);
-  ReadResult result = read_scenario(text, options);
-  if (!result.scenario) std::abort();
-  return result.scenario->variants.front();
+  auto result = read_scenario(text, options);
+  if (!result) std::abort();
+  return result->variants.front();
 }
 
 Board board_of(const std::string& file, const std::string& variant, const std::string& jobs = {}) {

@@ -21,9 +21,9 @@ Variant read_variant(const std::string& file, const std::string& name, ReadOptio
   std::ifstream input(std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/" + file);
   const std::string text{std::istreambuf_iterator<char>(input), {}};
   options.variants = {name};
-  ReadResult result = read_scenario(text, options);
-  if (!result.scenario) std::abort();
-  Variant variant = result.scenario->variants.front();
+  auto result = read_scenario(text, options);
+  if (!result) std::abort();
+  Variant variant = result->variants.front();
   remove_faults(variant);
   return variant;
 }

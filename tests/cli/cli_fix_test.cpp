@@ -31,10 +31,10 @@ std::string crash_after(const std::string& step) {
 
 // The advice for a failing board, after checking that its settings make `ackboard run` pass.
 std::string working_advice(const std::string& board) {
-  const ReadResult read = read_scenario(board, {});
-  REQUIRE(read.scenario);
+  const auto read = read_scenario(board, {});
+  REQUIRE(read);
   CHECK(ackboard_says({"run", "-"}, board).status == 1);
-  const FixAdvice fix = fix_for_run(read.scenario.value().variants.front(), 1, {}).value_or(FixAdvice{});
+  const FixAdvice fix = fix_for_run(read.value().variants.front(), 1, {}).value_or(FixAdvice{});
   std::vector<std::string> words{"run", "-"};
   for (const FixSetting& setting : fix.settings)
     words.insert(words.end(), {"--set", setting.path + "=" + setting.value});
@@ -79,8 +79,8 @@ TEST_CASE("a fix has only the settings that the run needs", "[slow]") {
       "protocol": "sql"}], "faults": [{"kind": "lose", "what": "delivery", "job": 3},
       {"kind": "lose", "what": "acknowledgment", "job": 1}], "goals": {"duplicates": "none",
       "lost_writes": "none", "completion_time": "< 10 s"}})";
-  const ReadResult read = read_scenario(board, {});
-  const FixAdvice fix = fix_for_run(read.scenario.value().variants.front(), 1, {}).value_or(FixAdvice{});
+  const auto read = read_scenario(board, {});
+  const FixAdvice fix = fix_for_run(read.value().variants.front(), 1, {}).value_or(FixAdvice{});
   REQUIRE(fix.settings.size() == 1);
   CHECK(fix.settings.front().path == "board.queue.lease");
   CHECK(ackboard_says({"run", "-", "--set", "board.queue.lease=2s"}, board).status == 0);
@@ -151,10 +151,9 @@ TEST_CASE("webhooks, claims, time limits and event order get the fix of their ca
                          const std::string& setting = "") {
     ReadOptions options;
     if (!setting.empty()) options.set.emplace_back(setting, "false");
-    const ReadResult read =
-        read_scenario(file_text(source_path("scenarios/incidents/" + name + ".json")), options);
-    REQUIRE(read.scenario);
-    for (const Variant& each : read.scenario.value().variants) {
+    const auto read = read_scenario(file_text(source_path("scenarios/incidents/" + name + ".json")), options);
+    REQUIRE(read);
+    for (const Variant& each : read.value().variants) {
       if (each.name != variant) continue;
       const FixAdvice fix = fix_for_run(each, 1, {}).value_or(FixAdvice{});
       std::string settings;

@@ -29,7 +29,7 @@ std::string board_of(const std::string& level, const std::string& from = "", con
   return text.replace(at, from.size(), to);
 }
 
-Level level_at(std::size_t place) { return *read_level(level_files()[place].text).level; }
+Level level_at(std::size_t place) { return *read_level(level_files()[place].text); }
 
 std::string solution_of(std::size_t place) {
   const Level level = level_at(place);

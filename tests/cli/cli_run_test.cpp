@@ -18,12 +18,12 @@ namespace {
 std::string mini_board_text() { return file_text(mini_board()); }
 
 ScenarioResult run_mini_board(const RunnerOptions& options) {
-  const ReadResult read = read_scenario(mini_board_text(), {});
-  REQUIRE(read.scenario);
+  const auto read = read_scenario(mini_board_text(), {});
+  REQUIRE(read);
   std::istringstream in;
   std::ostringstream out;
   Console console{.in = in, .out = out, .error = out};
-  return run_with_progress(*read.scenario, options, console);
+  return run_with_progress(*read, options, console);
 }
 
 }  // namespace

@@ -48,7 +48,7 @@ struct Shop {
 };
 
 Variant variant_in(const std::string& text, const std::string& name) {
-  return read_scenario(text, {.variants = {name}}).scenario.value().variants.front();
+  return read_scenario(text, {.variants = {name}}).value().variants.front();
 }
 
 // Everything that a repair must leave as it is.
@@ -126,7 +126,7 @@ Json outcomes_of_random_shops(std::uint64_t count) {
   Json outcomes = {{"repaired", 0}, {"not_found", 0}};
   for (std::uint64_t number = 0; number < count; ++number) {
     const std::string text = random_shop(number).text();
-    if (!read_scenario(text, {}).scenario) continue;
+    if (!read_scenario(text, {})) continue;
     const std::string outcome = fixed(text)["outcome"];
     outcomes[outcome] = outcomes.value(outcome, 0) + 1;
     if (outcome == "not_found") UNSCOPED_INFO(text);
@@ -299,7 +299,7 @@ TEST_CASE("every repair of a variant in scenarios/ passes a search of the writte
   for (const auto& entry : std::filesystem::recursive_directory_iterator(source_path("scenarios"))) {
     if (entry.path().extension() != ".json") continue;
     const std::string text = file_text(entry.path().string());
-    const Scenario scenario = read_scenario(text, {}).scenario.value();
+    const Scenario scenario = read_scenario(text, {}).value();
     for (const Variant& variant : scenario.variants) {
       if (variant.board.jobs > 100) continue;
       const std::string outcome = fixed(text, variant.name)["outcome"];

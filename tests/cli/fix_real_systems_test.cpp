@@ -38,8 +38,7 @@ std::string code_for(const std::string& product, const std::string& path, const 
       {"from": "worker", "to": "bank", "protocol": "http1"}, {"from": "worker", "to": "redis", "protocol": "resp"}]})";
   ReadOptions changed;
   changed.set.emplace_back("board." + path, value);
-  const Scenario before = read_scenario(text, {}).scenario.value(),
-                 after = read_scenario(text, changed).scenario.value();
+  const Scenario before = read_scenario(text, {}).value(), after = read_scenario(text, changed).value();
   const std::vector<PartCode> code = repair_code(before.variants.front().board, after.variants.front().board);
   REQUIRE(code.size() == 1);
   return joined(code.front().lines, "\n");
@@ -98,7 +97,7 @@ TEST_CASE("fix repairs the ledger and the status, and leaves a choice for the ma
 TEST_CASE("fix says that its budget ended, and not that no repair exists", "[slow]") {
   ScenarioFile file;
   file.text = file_text(finding("stripe-random-arrivals"));
-  file.scenario = read_scenario(file.text, {}).scenario;
+  file.scenario = read_scenario(file.text, {}).value();
   std::atomic<bool> is_spent{false};
   // The original fails within its first 400 or so schedules, so this ends the search for the choices.
   const Context context{.spent = [&](std::int64_t) { return is_spent.load(); },
@@ -118,7 +117,7 @@ TEST_CASE("fix keeps the 2,000 jobs of the first board", "[large]") {
                             "--faults", "1", "--out", out},
                            0);
   CHECK(contains(report["repairs"][0]["changes"].dump(), "deduplication table"));
-  CHECK(read_scenario(file_text(out), {}).scenario.value().variants.front().board.jobs == 2000);
+  CHECK(read_scenario(file_text(out), {}).value().variants.front().board.jobs == 2000);
 }
 
 TEST_CASE("fix repairs the label and the lost message of three Kafka services", "[long]") {

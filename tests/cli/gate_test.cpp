@@ -188,9 +188,9 @@ TEST_CASE("the goals that nobody wrote are missed exactly when a plain count of 
   int missed = 0;
   for (std::uint64_t number = 0; number < 1000; number += kOneIn) {
     CAPTURE(number);
-    const BoardResult made = make_board(random_draft(number));
-    REQUIRE(made.board);
-    const Board& board = *made.board;
+    const auto made = make_board(random_draft(number));
+    REQUIRE(made);
+    const Board& board = *made;
     std::vector<Goal> goals;
     add_implied_goals(goals, board);
     Simulation simulation(board);

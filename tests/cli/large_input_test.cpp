@@ -26,10 +26,11 @@ std::string with_faults(const std::string& fault) {
 
 TEST_CASE("very many wrong faults on one line stop the reader after the first hundred", "[large]") {
   const std::string text = with_faults(R"({"kind": "lose", "wat": "confirm", "job": -1})");
-  const ReadResult result = read_scenario(text, {});
-  CHECK(result.problems.size() == kMostErrors + 1);
-  CHECK(result.problems.front().message == "The file has more than 100 errors; Ackboard stopped after 100.");
-  const std::string told = problems_text("x.json", result.problems, text, {});
+  const auto result = read_scenario(text, {});
+  REQUIRE_FALSE(result);
+  CHECK(result.error().size() == kMostErrors + 1);
+  CHECK(result.error().front().message == "The file has more than 100 errors; Ackboard stopped after 100.");
+  const std::string told = problems_text("x.json", result.error(), text, {});
   CHECK(told.size() < 20'000);
   CHECK(told.find("x.json: and 81 more ") != std::string::npos);
 }
@@ -62,9 +63,10 @@ TEST_CASE("a name of a megabyte is not repeated by everything below it", "[slow]
   std::string text = "{\"" + std::string(1'000'000, 'x') + "\": [";
   for (std::size_t at = 0; at < kMany; ++at) text += "1e999, ";
   text += "0]}";
-  const ReadResult result = read_scenario(text, {});
-  CHECK(result.problems.size() == kMostErrors + 1);
-  CHECK(result.problems.back().path.size() < 300);
+  const auto result = read_scenario(text, {});
+  REQUIRE_FALSE(result);
+  CHECK(result.error().size() == kMostErrors + 1);
+  CHECK(result.error().back().path.size() < 300);
   CHECK(told("\"users\": {\"kind\"", '"' + std::string(1'000'000, 'x') + "\": {\"kind\"")
             .find("The name of this part is too long") != std::string::npos);
 }
@@ -88,10 +90,10 @@ TEST_CASE("variants of a large board are too many, and where much is wrong the f
         "5:13 variants: All variants together have more than the limit of 1,000,000 parts, links and "
         "faults, replicas included.\n");
   CHECK(told(file(200, 1000, right)).empty());
-  const ReadResult wrong =
-      read_scenario(file(990, 1000, R"({"kind": "lose", "what": "publish", "job": 0})"), {});
-  CHECK(wrong.problems.size() == kMostErrors + 1);
-  CHECK(wrong.problems.back().message.find("variant") == std::string::npos);  // it is wrong in all of them
+  const auto wrong = read_scenario(file(990, 1000, R"({"kind": "lose", "what": "publish", "job": 0})"), {});
+  REQUIRE_FALSE(wrong);
+  CHECK(wrong.error().size() == kMostErrors + 1);
+  CHECK(wrong.error().back().message.find("variant") == std::string::npos);  // it is wrong in all of them
 }
 
 TEST_CASE("a patch of very many members is merged member by member") {

@@ -39,7 +39,7 @@ TEST_CASE("an unfinished report does not replace a finished one without a copy")
   std::size_t copies = 0;
   const Backups backups([&copies](const auto&, std::string_view, const auto&) { ++copies; });
   for (const std::string& text : {finished + " ", finished, unfinished, unfinished + " ", finished})
-    REQUIRE(write_whole_file(file, text, FileKind::report).empty());
+    REQUIRE(write_whole_file(file, text, FileKind::report));
   CHECK(copies == 1);
   CHECK(read_whole_file(file + ".replaced-1") == finished);
 }
@@ -47,9 +47,10 @@ TEST_CASE("an unfinished report does not replace a finished one without a copy")
 TEST_CASE("of two processes that create one file, the second is refused") {
   const TemporaryFolder folder;
   const std::string file = folder.file("same.json"), first = R"({"board": {"a": {}}})";
-  CHECK(write_whole_file(file, first, FileKind::scenario, Authorship::created).empty());
-  CHECK(contains(write_whole_file(file, R"({"board": {}})", FileKind::scenario, Authorship::created),
-                 "File exists"));
+  CHECK(write_whole_file(file, first, FileKind::scenario, Authorship::created));
+  CHECK(contains(
+      write_whole_file(file, R"({"board": {}})", FileKind::scenario, Authorship::created).error_or({}),
+      "File exists"));
   CHECK(read_whole_file(file) == first);
   CHECK(std::distance(std::filesystem::directory_iterator(folder.path()), {}) == 1);
 }

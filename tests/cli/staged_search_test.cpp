@@ -268,7 +268,7 @@ TEST_CASE("progress covers every stage of a search, and never passes its total",
     if (work.done > 0) advanced.insert(work.stage);
     is_past_total = is_past_total || work.done > work.all;
   };
-  search_scenario(read_scenario(inbox(), {}).scenario.value(), {}, {.on_progress = watch, .threads = 2});
+  search_scenario(read_scenario(inbox(), {}).value(), {}, {.on_progress = watch, .threads = 2});
   CHECK(!is_past_total);
   CHECK(advanced == std::set<std::string>{"single faults", "races and other timings", "pairs", "chosen jobs",
                                           "timed pairs", "margins"});

@@ -15,7 +15,7 @@ namespace {
 using Catch::Contains;
 using Words = std::vector<std::string>;
 
-Words values_of(const std::string& text) { return parse_axis("x=" + text).value.value().values; }
+Words values_of(const std::string& text) { return parse_axis("x=" + text).value().values; }
 
 // The capacity example with 100 jobs, and then these arguments.
 Answer sweep(const Words& more) {
@@ -46,7 +46,7 @@ TEST_CASE("the values of a sweep are lists and ranges") {
 }
 
 TEST_CASE("a wrong range says what it needs") {
-  const auto error = [](const std::string& text) { return parse_axis(text).sentence; };
+  const auto error = [](const std::string& text) { return parse_axis(text).error_or({}); };
   CHECK_THAT(error("lease"), Contains("PATH=VALUES"));
   CHECK_THAT(error("x=1,,2"), Contains("an empty value"));
   CHECK_THAT(error("x=5s..30s"), Contains("needs a step or a factor"));

@@ -131,9 +131,9 @@ TEST_CASE("a bundled board has one card for all replicas, and a figure in which 
   for (const auto& file : std::filesystem::recursive_directory_iterator(ACKBOARD_SOURCE_DIR "/scenarios")) {
     if (file.path().extension() != ".json") continue;
     CAPTURE(file.path());
-    const ReadResult read = read_scenario(read_whole_file(file.path()).value(), {});
-    REQUIRE(read.scenario);
-    const Variant& variant = read.scenario->variants.back();
+    const auto read = read_scenario(read_whole_file(file.path()).value(), {});
+    REQUIRE(read);
+    const Variant& variant = read->variants.back();
     DraftedBoard drafted(variant.board);
     CHECK(drafted.parts.size() == variant.document.find("board")->members.size());
     for (BoardGraph::Card& card : drafted.graph.cards) card.size = {170, 88};

@@ -14,7 +14,7 @@ namespace ackboard {
 
 // One job without faults.
 inline Variant one_job_variant() {
-  const ReadResult read = read_scenario(R"({
+  const auto read = read_scenario(R"({
     "version": 1, "name": "one-job",
     "board": {"users": {"kind": "users", "jobs": 1, "arrivals": "at once"},
               "broker": {"kind": "broker"},
@@ -23,9 +23,9 @@ inline Variant one_job_variant() {
               {"from": "broker", "to": "payments", "protocol": "amqp"}],
     "goals": {"duplicates": "none"}
   })",
-                                        {});
-  REQUIRE(read.scenario);
-  return read.scenario->variants.front();
+                                  {});
+  REQUIRE(read);
+  return read->variants.front();
 }
 
 // Returns the first event of this kind in a run of one_job_variant(). If there is none, the last event,

@@ -161,10 +161,10 @@ void check_random_boards(std::uint64_t first, std::uint64_t end) {
   std::set<What> seen;
   for (std::uint64_t number = first; number < end; ++number) {
     const std::string text = ScenarioRoller(number).roll();
-    const ReadResult read = read_scenario(text, {});
-    if (!read.scenario) continue;
+    const auto read = read_scenario(text, {});
+    if (!read) continue;
     INFO("seed " << number << ": " << text);
-    const Board& board = read.scenario->variants.front().board;
+    const Board& board = read->variants.front().board;
     Simulation simulation(board), dropping(board);
     const Tally& tally = simulation.run({.seed = number, .keep = Keep::trace, .event_limit = kEvents});
     const std::string wrong = tally.fault + wrong_measures(simulation.trace(), board, tally);

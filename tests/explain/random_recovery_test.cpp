@@ -149,10 +149,10 @@ std::map<What, int> check_random_boards(std::uint64_t first, std::uint64_t end,
   std::map<What, int> seen;
   for (std::uint64_t number = first; number < end; ++number) {
     const std::string text = scenario_of(number).dump();
-    const ReadResult read = read_scenario(text, {});
-    if (!read.scenario) continue;
+    const auto read = read_scenario(text, {});
+    if (!read) continue;
     INFO("seed " << number << ": " << text);
-    const Board& board = read.scenario->variants.front().board;
+    const Board& board = read->variants.front().board;
     Simulation simulation(board);
     const Tally& tally = simulation.run({.seed = number, .keep = Keep::trace, .event_limit = 3'000});
     const std::string wrong = tally.fault + wrong_measures(simulation.trace(), board, tally);
@@ -191,14 +191,14 @@ std::map<What, int> check_random_boards(std::uint64_t first, std::uint64_t end,
 }  // namespace
 
 TEST_CASE("a compensation after a rollback overwrites a total from its own read") {
-  const ReadResult read = read_scenario(R"({"version": 1, "name": "debits", "board": {
+  const auto read = read_scenario(R"({"version": 1, "name": "debits", "board": {
     "users": {"kind": "users", "jobs": 3, "entities": 1, "amount": -40, "opening": 100}, "queue": {"kind": "broker"},
     "worker": {"kind": "worker", "handler": ["effect", "ack"]}, "db": {"kind": "database"}},
     "links": [{"from": "users", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
               {"from": "worker", "to": "db", "protocol": "sql"}]})",
-                                        {});
-  REQUIRE(read.scenario);
-  TotalReplay replay(read.scenario->variants.front().board);
+                                  {});
+  REQUIRE(read);
+  TotalReplay replay(read->variants.front().board);
   const auto happens = [&](std::uint32_t job, std::initializer_list<What> events) {
     for (const What what : events)
       replay.read({.what = what, .job = JobId{job}, .message = MessageId{job}, .delivery = 1});

@@ -160,7 +160,7 @@ TEST_CASE("every failing run of a scenario, template or level has a short explan
   std::size_t checked = 0;
   for (const auto& file : std::filesystem::recursive_directory_iterator(ACKBOARD_SOURCE_DIR + folder)) {
     const Scenario scenario =
-        read_scenario(read_whole_file(file.path()).value_or(""), {}).scenario.value_or(Scenario{});
+        read_scenario(read_whole_file(file.path()).value_or(""), {}).value_or(Scenario{});
     for (const Variant& variant : scenario.variants) {
       if (!variant.expect_miss || variant.board.jobs > 2'000) continue;
       INFO(file.path() << " " << variant.name);
@@ -182,7 +182,7 @@ TEST_CASE("every failing run of a scenario, template or level has a short explan
 TEST_CASE("the short explanation of a counterexample shows its fault", "[sequence][large]") {
   std::size_t checked = 0;
   for (const EmbeddedFile& file : design_files()) {
-    Scenario scenario = read_scenario(file.text, {}).scenario.value_or(Scenario{});
+    Scenario scenario = read_scenario(file.text, {}).value_or(Scenario{});
     std::erase_if(scenario.variants, [](const Variant& each) { return !each.search_expects_miss; });
     const ScenarioSearch search =
         search_scenario(scenario, {.most_faults = 1, .takes_all_variants = true}, {});

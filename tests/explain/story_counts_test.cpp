@@ -18,10 +18,10 @@ namespace ackboard::story_counts_test {
 namespace {
 
 std::vector<Variant> variants_of(const std::string& text) {
-  ReadResult result = read_scenario(text, {});
+  auto result = read_scenario(text, {});
   INFO(text);
-  REQUIRE(result.scenario.has_value());
-  return std::move(result.scenario->variants);
+  REQUIRE(result.has_value());
+  return std::move(result->variants);
 }
 
 std::uint64_t count(const std::vector<Story>& stories, StoryKind kind) {

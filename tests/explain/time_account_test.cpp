@@ -143,7 +143,7 @@ TEST_CASE("a missed cost goal lists the prices, the highest first", "[time]") {
 TEST_CASE("the shares of a random board add up to the value of each time measure", "[time][slow]") {
   for (const std::uint64_t family : {std::uint64_t{0}, kTopics, kLimits, kChains, kPauses, kDesigns}) {
     for (std::uint64_t number = family; number < family + 150; number += kOneIn) {
-      const std::optional<Board> board = make_board(random_design(number)).board;
+      const auto board = make_board(random_design(number));
       if (!board) continue;
       Simulation simulation(*board);
       const Tally& tally = simulation.run({.event_limit = kRandomBoardEvents});

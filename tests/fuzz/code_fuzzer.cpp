@@ -17,7 +17,7 @@ namespace {
 const std::vector<Level>& levels() {
   static const std::vector<Level> all = [] {
     std::vector<Level> read;
-    for (const LevelFile& file : level_files()) read.push_back(*read_level(file.text).level);
+    for (const LevelFile& file : level_files()) read.push_back(*read_level(file.text));
     return read;
   }();
   return all;

@@ -19,12 +19,11 @@ namespace {
 
 // How much is wrong. A wrong link hides what else is, so it is never worth it.
 std::size_t problems_of(const BoardDraft& draft) {
-  const BoardResult result = make_board(draft);
-  if (result.board) return is_small(*result.board) ? 0 : 1;
-  const bool has_wrong_link =
-      std::any_of(result.problems.begin(), result.problems.end(),
-                  [](const BoardProblem& problem) { return problem.path.starts_with("links."); });
-  return result.problems.size() + (has_wrong_link ? 1000 : 0);
+  const auto result = make_board(draft);
+  if (result) return is_small(*result) ? 0 : 1;
+  const bool has_wrong_link = std::ranges::any_of(
+      result.error(), [](const BoardProblem& problem) { return problem.path.starts_with("links."); });
+  return result.error().size() + (has_wrong_link ? 1000 : 0);
 }
 
 // Takes over what was changed, unless more is wrong with it.
@@ -296,13 +295,13 @@ Value Dealer::value(const ParamSpec& spec, const BoardDraft& draft) {
 Node Dealer::goals(const BoardDraft& draft) {
   constexpr std::string_view kComparisons[] = {"", "< ", "<= ", "> ", ">= "};
   Node goals = value_from_text("{}");
-  const BoardResult made = make_board(draft);
-  const bool has_entities = made.board && made.board->has_entities;
+  const auto made = make_board(draft);
+  const bool has_entities = made && made->has_entities;
   for (const MeasureKind* measure : measure_kinds()) {
     if (!one_in(4) || (measure->told_by == ToldBy::stale && !has_entities)) continue;
-    if (measure->told_by == ToldBy::wrong_total && !(made.board && made.board->total_rows > 0)) continue;
-    if (measure->told_by == ToldBy::wrong_outcome && !(made.board && made.board->judges_outcomes)) continue;
-    if (measure->told_by == ToldBy::below_minimum && !(made.board && made.board->has_minimum)) continue;
+    if (measure->told_by == ToldBy::wrong_total && !(made && made->total_rows > 0)) continue;
+    if (measure->told_by == ToldBy::wrong_outcome && !(made && made->judges_outcomes)) continue;
+    if (measure->told_by == ToldBy::below_minimum && !(made && made->has_minimum)) continue;
     const bool truth = measure->unit == Unit::truth;
     const std::string amount_text = exact_text(measure->unit, amount(0, range_of(measure->unit).most));
     const std::string text = std::string(kComparisons[below(std::size(kComparisons))]) + amount_text;

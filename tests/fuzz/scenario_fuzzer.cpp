@@ -35,10 +35,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   std::string text = document_text(file);
   if (dealer.rarely(16)) text.insert(dealer.below(text.size()), dealer.junk());
   note_input(text);
-  const ReadResult read = read_scenario_or_level(text, {});
-  if (read.scenario.has_value() != read.problems.empty()) fail("a scenario with problems, or neither");
-  note_problems(read.problems);
-  count_input(read.scenario.has_value());
-  if (read.scenario) check_runs(*read.scenario);
+  const auto read = read_scenario_or_level(text, {});
+  if (!read && read.error().empty()) fail("neither a scenario nor a problem");
+  note_problems(read.error_or({}));
+  count_input(read.has_value());
+  if (read) check_runs(*read);
   return 0;
 }

@@ -37,15 +37,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   for (const auto& [path, value] : options.set) told += "--set '" + path + '=' + value + "'\n";
   note_input(told);
 
-  const ReadResult read = read_scenario(text, options);
-  note_problems(read.problems);
-  count_input(read.scenario.has_value());
-  if (read.scenario) check_runs(*read.scenario);
+  const auto read = read_scenario(text, options);
+  note_problems(read.error_or({}));
+  count_input(read.has_value());
+  if (read) check_runs(*read);
   if (has_junk) return 0;
-  const ReadResult changed = read_scenario(document_text(document_of(draft)), {});
-  if (changed.scenario.has_value() != read.scenario.has_value())
-    fail("only one of --set and the changed text is right");
-  if (read.scenario && fingerprint_of(*read.scenario) != fingerprint_of(*changed.scenario)) {
+  const auto changed = read_scenario(document_text(document_of(draft)), {});
+  if (changed.has_value() != read.has_value()) fail("only one of --set and the changed text is right");
+  if (read && fingerprint_of(*read) != fingerprint_of(*changed)) {
     fail("--set makes another board than the changed text:\n" + document_text(document_of(draft)));
   }
   return 0;

@@ -44,7 +44,7 @@ std::string steps_of_worker(const Node& board) {
 
 std::string errors_of(const Node& document) {
   std::string errors;
-  for (const Problem& problem : read_scenario(document_text(document), {}).problems)
+  for (const Problem& problem : read_scenario(document_text(document), {}).error_or({}))
     errors.append(problem.path).append(" ").append(problem.message).append("\n");
   return errors;
 }
@@ -162,7 +162,7 @@ TEST_CASE("a variant stores only its differences, and shares the goals", "[playe
         document_text(with_part_value(board_with({}), "worker", "replicas", value_from_text("3"))));
   CHECK(set_replicas("null") == document_text(value_from_text(R"({"original": {}, "variant-2": {}})")));
   document = with_goal(document, "variant-2", "lost_writes", {});
-  const Scenario scenario = read_scenario(document_text(document), {}).scenario.value();
+  const Scenario scenario = read_scenario(document_text(document), {}).value();
   for (const Variant& variant : scenario.variants) CHECK(variant.doubts.empty());
   CHECK(node_at(seen_by(document, "original"), "goals").members.size() == 1);
 }

@@ -113,7 +113,7 @@ TEST_CASE("a file with comments is saved without them only when asked twice", "[
   const auto file = folder.path() / "mine.json";
   Driver driver;
   const std::string plain = save_first_level(driver, file);
-  REQUIRE(write_whole_file(file, "// why this board is as it is\n" + plain, FileKind::own).empty());
+  REQUIRE(write_whole_file(file, "// why this board is as it is\n" + plain, FileKind::own));
   driver.player.open_file(file);
   driver.frames(3);
   CHECK(driver.player.session.has_comments());
@@ -166,7 +166,7 @@ TEST_CASE("saving under another name starts from the path of what is open, whate
   Driver driver;
   driver.open_bench();
   REQUIRE(driver.player.session.save(good).empty());
-  REQUIRE(write_whole_file(bad, "{", FileKind::own).empty());
+  REQUIRE(write_whole_file(bad, "{", FileKind::own));
   driver.player.open_file(good);
   driver.frames(3);
   driver.key(static_cast<Key>('O'), true);
@@ -187,8 +187,8 @@ TEST_CASE(
   const auto other = folder.path() / "other.json";
   const auto notes = folder.path() / "notes";
   const std::string not_mine = R"({"board": {}})";
-  REQUIRE(write_whole_file(other, not_mine, FileKind::own).empty());
-  REQUIRE(write_whole_file(notes, "no scenario", FileKind::own).empty());
+  REQUIRE(write_whole_file(other, not_mine, FileKind::own));
+  REQUIRE(write_whole_file(notes, "no scenario", FileKind::own));
   Driver driver;
   driver.open_bench();
   driver.frames(3);

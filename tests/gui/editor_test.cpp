@@ -176,11 +176,11 @@ TEST_CASE("a newcomer builds a shop from the empty board, breaks it, fixes it an
   const TemporaryFolder folder;
   user.choose("save board");
   user.type("path", (folder.path() / "shop.json").string());
-  const ReadResult saved = read_scenario(read_whole_file(folder.path() / "shop.json").value(), {});
-  REQUIRE(saved.scenario);
-  CHECK(saved.scenario->notes.empty());
-  const Variant& variant = saved.scenario->variants.front();
-  const RunReport report = run_and_judge(variant.board, saved.scenario->seed, variant.goals);
+  const auto saved = read_scenario(read_whole_file(folder.path() / "shop.json").value(), {});
+  REQUIRE(saved);
+  CHECK(saved->notes.empty());
+  const Variant& variant = saved->variants.front();
+  const RunReport report = run_and_judge(variant.board, saved->seed, variant.goals);
   CHECK(verdict_of(judge_run(variant, report)) == Verdict::meets);
   CHECK(report.fingerprint == session.board(0).playback.report().fingerprint);
 

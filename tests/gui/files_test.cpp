@@ -9,6 +9,7 @@
 #include <iostream>
 #include <sstream>
 #include <thread>
+#include <tuple>
 
 #include "gui/logic/command_line.hpp"
 #include "gui/logic/progress.hpp"
@@ -107,10 +108,10 @@ TEST_CASE("the best board of a star is the cheapest, then the one with the fewes
 TEST_CASE("whenever the player is killed, the progress on the disk is whole", "[player][files]") {
   const TemporaryFolder folder;
   const auto file = folder.path() / "ackboard" / "progress.json";
-  REQUIRE(write_whole_file(file, progress_text(some_progress(1)), FileKind::own).empty());
+  REQUIRE(write_whole_file(file, progress_text(some_progress(1)), FileKind::own));
   for (int round = 0; round < 25; ++round) {
     save_until_killed(std::chrono::microseconds(300 + round * 531), [&](int at) {
-      write_whole_file(file, progress_text(some_progress(1 + at % 40)), FileKind::own);
+      std::ignore = write_whole_file(file, progress_text(some_progress(1 + at % 40)), FileKind::own);
     });
     ProgressFile read(file);
     CHECK(read.load().empty());
@@ -138,7 +139,9 @@ TEST_CASE("a player that is told to end leaves no temporary file behind", "[play
   for (int round = 0; round < 30; ++round) {
     save_until_killed(
         std::chrono::microseconds(2'000 + round * 231),
-        [&](int at) { write_whole_file(file, progress_text(some_progress(1 + at % 40)), FileKind::own); },
+        [&](int at) {
+          std::ignore = write_whole_file(file, progress_text(some_progress(1 + at % 40)), FileKind::own);
+        },
         round % 2 == 0 ? SIGTERM : SIGINT);
     const auto files = std::filesystem::directory_iterator(folder.path());
     REQUIRE(std::distance(begin(files), end(files)) <= 1);
@@ -247,7 +250,7 @@ TEST_CASE("progress of a later version that appears while the player runs is set
   const std::string later = R"({"version": 7, "levels": {}})";
   ProgressFile progress(file);
   REQUIRE(progress.load().empty());
-  REQUIRE(write_whole_file(file, later, FileKind::own).empty());
+  REQUIRE(write_whole_file(file, later, FileKind::own));
   CHECK(progress.save().find("was written by a later version") != std::string::npos);
   bool is_kept = false;
   for (const auto& entry : std::filesystem::directory_iterator(folder.path()))
@@ -258,8 +261,8 @@ TEST_CASE("progress of a later version that appears while the player runs is set
 
 TEST_CASE("what is only read stays as it is, damaged or not", "[player][files]") {
   const TemporaryFolder folder;
-  REQUIRE(write_whole_file(folder.path() / "player.conf", "theme = pink\n", FileKind::own).empty());
-  REQUIRE(write_whole_file(folder.path() / "progress.json", "{", FileKind::own).empty());
+  REQUIRE(write_whole_file(folder.path() / "player.conf", "theme = pink\n", FileKind::own));
+  REQUIRE(write_whole_file(folder.path() / "progress.json", "{", FileKind::own));
   Driver driver;
   const StandardError error;
   driver.player.load(folder.path(), folder.path(), true);
@@ -312,8 +315,8 @@ TEST_CASE("a settings file with something wrong is kept under another name befor
   const TemporaryFolder folder;
   const auto file = folder.path() / "player.conf";
   const std::string wrong = "theme = pink\nscale = 2\n";
-  REQUIRE(write_whole_file(file, wrong, FileKind::own).empty());
-  REQUIRE(write_whole_file(folder.path() / "progress.json", "{", FileKind::own).empty());
+  REQUIRE(write_whole_file(file, wrong, FileKind::own));
+  REQUIRE(write_whole_file(folder.path() / "progress.json", "{", FileKind::own));
   Driver driver;
   const StandardError error;
   driver.player.load(folder.path(), folder.path());

@@ -16,10 +16,10 @@ namespace {
 std::uint64_t fingerprint_of_command(std::string_view text, std::string_view variant) {
   ReadOptions options;
   options.variants = {std::string(variant)};
-  const ReadResult read = read_scenario(text, options);
-  REQUIRE(read.scenario);
-  const Variant& chosen = read.scenario->variants.front();
-  return run_and_judge(chosen.board, read.scenario->seed, chosen.goals).fingerprint;
+  const auto read = read_scenario(text, options);
+  REQUIRE(read);
+  const Variant& chosen = read->variants.front();
+  return run_and_judge(chosen.board, read->seed, chosen.goals).fingerprint;
 }
 
 }  // namespace

@@ -33,9 +33,9 @@ inline std::string scenario_text(const std::string& name) {
 }
 
 inline Variant variant_of(const std::string& scenario, std::size_t which = 0) {
-  ReadResult read = read_scenario(scenario_text(scenario), {});
-  REQUIRE(read.scenario);
-  return read.scenario->variants[which];
+  auto read = read_scenario(scenario_text(scenario), {});
+  REQUIRE(read);
+  return read->variants[which];
 }
 
 // How many messages are on their way at that time.

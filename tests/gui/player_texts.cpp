@@ -97,9 +97,9 @@ void add_complaints(Texts& texts) {
 
 void add_levels(Texts& texts) {
   for (const LevelFile& file : level_files()) {
-    const LevelResult read = read_level(file.text);
-    REQUIRE(read.level);
-    const Lesson& lesson = read.level->lesson;
+    const auto read = read_level(file.text);
+    REQUIRE(read);
+    const Lesson& lesson = read->lesson;
     for (const std::string& text :
          {lesson.title, lesson.task, lesson.story, lesson.idea, lesson.debrief.where})
       add(texts, text);
@@ -108,7 +108,7 @@ void add_levels(Texts& texts) {
     if (!lesson.break_first.empty()) add(texts, lesson.break_first);
     for (const std::string& hint : lesson.hints) add(texts, hint);
     if (lesson.prediction) add(texts, lesson.prediction->question), add(texts, lesson.prediction->because);
-    for (const Part& part : read.level->untouched.board.parts) {
+    for (const Part& part : read->untouched.board.parts) {
       for (const Effect& effect : part.effects) add(texts, name_as_words(effect.name));
     }
   }
@@ -121,9 +121,9 @@ void add_designs(Texts& texts) {
     const ParsedDocument parsed = parse_document(file.text);
     REQUIRE(parsed.root);
     if (const Node* summary = parsed.root->find("summary")) add(texts, summary->text);
-    const ReadResult read = read_scenario(file.text, {});
-    REQUIRE(read.scenario);
-    for (const Variant& variant : read.scenario->variants) add(texts, variant.label);
+    const auto read = read_scenario(file.text, {});
+    REQUIRE(read);
+    for (const Variant& variant : read->variants) add(texts, variant.label);
   }
 }
 

@@ -24,9 +24,9 @@ std::string board_with(const std::string& handler, const std::string& fault, boo
 }
 
 BoardRun run_of(const std::string& text) {
-  ReadResult read = read_scenario(text, {});
-  REQUIRE(read.problems.empty());
-  return BoardRun(read.scenario->variants.front(), 1);
+  auto read = read_scenario(text, {});
+  REQUIRE(read);
+  return BoardRun(read->variants.front(), 1);
 }
 
 // As all stands right after the n-th entry of that kind.
@@ -41,7 +41,7 @@ Scene after(const BoardRun& run, What what, int nth = 1) {
 }
 
 Level level_of(std::string_view name) {
-  return read_level(level_files()[find_level(name).value()].text).level.value();
+  return read_level(level_files()[find_level(name).value()].text).value();
 }
 
 constexpr const char* kTransaction = R"(["begin", "record", "effect", "commit", "ack"])";

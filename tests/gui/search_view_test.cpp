@@ -27,9 +27,9 @@ FinishedSearch& search_in(Driver& driver, const InboxScenario& scenario) {
 bool passes_its_run(Driver& driver) { return driver.player.session.board(0).playback.report().met; }
 
 BoardRun run_of(const InboxScenario& scenario) {
-  const ReadResult read = read_scenario(scenario.text(), {});
-  REQUIRE(read.scenario);
-  return {read.scenario->variants.front(), 1};
+  const auto read = read_scenario(scenario.text(), {});
+  REQUIRE(read);
+  return {read->variants.front(), 1};
 }
 
 EntryId first_entry(const BoardRun& run, What what) {

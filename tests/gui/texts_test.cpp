@@ -136,10 +136,10 @@ TEST_CASE("stories that are alike in English are alike in every language", "[pla
   std::map<std::string, std::string> patterns;
   const std::filesystem::path scenarios = std::filesystem::path(ACKBOARD_SOURCE_DIR) / "scenarios";
   for (const auto& file : std::filesystem::recursive_directory_iterator(scenarios)) {
-    const ReadResult read = read_scenario(read_whole_file(file.path()).value_or(""), {});
-    if (!read.scenario) continue;  // a folder, or the schema
+    const auto read = read_scenario(read_whole_file(file.path()).value_or(""), {});
+    if (!read) continue;  // a folder, or the schema
     INFO(file.path());
-    for (const Variant& variant : read.scenario->variants) compare_stories(variant.board, patterns);
+    for (const Variant& variant : read->variants) compare_stories(variant.board, patterns);
   }
   CHECK(patterns.size() > 50);
 }

@@ -25,8 +25,8 @@ const Level& level_named(std::string_view name) {
 std::optional<Variant> with_handler(const Level& level, const Variant& board, const std::string& handler) {
   const Node file = with_value(variant_file(board, level.name, level.summary, level.seed), "",
                                {"board", "worker", "handler"}, value_from_text(handler));
-  ReadResult read = read_scenario(document_text(file), {});
-  return read.scenario ? std::optional(std::move(read.scenario->variants.front())) : std::nullopt;
+  auto read = read_scenario(document_text(file), {});
+  return read ? std::optional(std::move(read->variants.front())) : std::nullopt;
 }
 
 Saying outcome_of(const BoardRun& run) { return tell_outcome(run, summary_of(run.playback.recording())); }

@@ -16,8 +16,8 @@ int main(int count, char** words) {
   const std::string text{std::istreambuf_iterator<char>(input), {}};
   ackboard::ReadOptions options;
   options.variants = {words[2]};
-  const ackboard::ReadResult result = ackboard::read_scenario(text, options);
-  if (!result.scenario) return 2;
-  ackboard::Simulation simulation(result.scenario->variants.front().board);
+  const auto result = ackboard::read_scenario(text, options);
+  if (!result) return 2;
+  ackboard::Simulation simulation(result->variants.front().board);
   for (long left = std::strtol(words[3], nullptr, 10); left > 0; --left) simulation.run({});
 }

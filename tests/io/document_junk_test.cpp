@@ -82,14 +82,18 @@ TEST_CASE("every control character is told in a string, and between values unles
 }
 
 TEST_CASE("a NUL byte ends nothing") {
-  const std::string told = ": " + encoding_problem("\xFF").value().message + "\n";
+  const auto checked = check_encoding("\xFF");
+  REQUIRE_FALSE(checked);
+  const std::string told = ": " + checked.error().message + "\n";
   CHECK(problems_text(parse_document("{\"a\":1}\0{]"s).problems) == "1:8 " + told);
   CHECK(problems_text(parse_document("{} // x\0\n}"s).problems) == "1:8 " + told);
   CHECK(problems_text(parse_document("\0"s).problems) == "1:1 " + told);
 }
 
 TEST_CASE("bytes that are not UTF-8 are told, in comments too") {
-  const std::string told = ": " + encoding_problem("\xFF").value().message + "\n";
+  const auto checked = check_encoding("\xFF");
+  REQUIRE_FALSE(checked);
+  const std::string told = ": " + checked.error().message + "\n";
   for (const std::string wrong : {"\xE9", "\x80", "\xC0\xAF", "\xE0\x80\x80", "\xED\xA0\x80",
                                   "\xF4\x90\x80\x80", "\xFF", "\xE2\x98", "\xF0\x9D\x84"}) {
     CHECK(problems_text(parse_document("{\"é\": \"" + wrong + "\"}").problems) == "1:8 " + told);

@@ -116,9 +116,9 @@ TEST_CASE("the first error of a scenario is its typo, with the name that was mea
     "board": {"shop": {"kind": "users", "jobs": 2}, "queue": {"kind": "broker", "lease": "1 s"}, "w": {"kind": "worker", "handler": ["effect", "ack"]}},
     "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "w", "protocol": "amqp"}],
     "goals": {"duplicates": "none"}, "variants": {"a": {"board": {"queue": {"tries": 2}}}}})";
-  REQUIRE(read_scenario(text, {}).problems.empty());
+  REQUIRE(read_scenario(text, {}).has_value());
   text.replace(text.find(right), right.size(), wrong);
-  const std::vector<Problem> problems = read_scenario(text, {}).problems;
+  const std::vector<Problem> problems = read_scenario(text, {}).error_or({});
   INFO(wrong);
   REQUIRE(problems.size() == 1);
   CHECK(problems.front().nearest == meant);

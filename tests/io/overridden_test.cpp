@@ -15,10 +15,10 @@ TEST_CASE("a variant overrides the values that it replaces or removes, under any
 "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"}],
 "goals": {"duplicates": "none"},
 "variants": {"same": {}, "other": {"board": {"queue": {"tries": 3}, "worker": {"prefetch": null, "handler": ["ack", "effect"]}}}}})";
-  const ReadResult read = read_scenario(kText, {});
-  REQUIRE(read.scenario);
-  CHECK(overridden_members(kText, read.scenario->variants[0]).empty());
-  CHECK(overridden_members(kText, read.scenario->variants[1]) == std::vector<Place>{{4, 1}, {6, 1}, {7, 1}});
+  const auto read = read_scenario(kText, {});
+  REQUIRE(read);
+  CHECK(overridden_members(kText, read->variants[0]).empty());
+  CHECK(overridden_members(kText, read->variants[1]) == std::vector<Place>{{4, 1}, {6, 1}, {7, 1}});
 }
 
 }  // namespace ackboard::overridden_test

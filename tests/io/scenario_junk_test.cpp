@@ -20,12 +20,13 @@ bool is_well_told(const Problem& problem) {
 
 // Counts those that are read.
 int check_reading(const std::string& text) {
-  const ReadResult result = read_scenario(text, {});
-  bool good = result.scenario.has_value() == result.problems.empty();
-  for (const Problem& problem : result.problems) good = good && has_place(problem) && is_well_told(problem);
-  if (result.scenario) good = good && !result.scenario->variants.empty();
+  const auto result = read_scenario(text, {});
+  bool good = result.has_value() || !result.error().empty();
+  for (const Problem& problem : result.error_or({}))
+    good = good && has_place(problem) && is_well_told(problem);
+  if (result) good = good && !result->variants.empty();
   if (!good) FAIL(text);
-  return result.scenario ? 1 : 0;
+  return result ? 1 : 0;
 }
 
 // The file taken apart into strings, numbers, words and single characters.
@@ -126,9 +127,9 @@ TEST_CASE("a random --set is read or told", "[slow]") {
                                kReplacements[random() % kReplacements.size()]);
     }
     if (random() % 4 == 0) options.variants = {"id-check"};
-    const ReadResult result = read_scenario(kMiniBoard, options);
-    bool good = result.scenario.has_value() == result.problems.empty();
-    for (const Problem& problem : result.problems) good = good && is_well_told(problem);
+    const auto result = read_scenario(kMiniBoard, options);
+    bool good = result.has_value() || !result.error().empty();
+    for (const Problem& problem : result.error_or({})) good = good && is_well_told(problem);
     CHECK(good);
   }
 }
@@ -139,10 +140,9 @@ TEST_CASE("a thousand variants are judged in one go") {
     variants += ", \"v" + std::to_string(at) +
                 "\": {\"board\": {\"payments\": {\"prefetch\": " + std::to_string(at) + "}}}";
   }
-  const ReadResult result =
-      read_scenario(changed("\"expect\": \"miss\"}", "\"expect\": \"miss\"}" + variants), {});
-  REQUIRE(result.problems.size() == 1);  // the first has no prefetch at all
-  CHECK(result.problems[0].message.ends_with(" (in variant \"v0\")."));
+  const auto result = read_scenario(changed("\"expect\": \"miss\"}", "\"expect\": \"miss\"}" + variants), {});
+  REQUIRE(result.error_or({}).size() == 1);  // the first has no prefetch at all
+  CHECK(result.error()[0].message.ends_with(" (in variant \"v0\")."));
 }
 
 }  // namespace ackboard::scenario_junk_test

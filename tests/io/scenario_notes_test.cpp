@@ -9,10 +9,10 @@ namespace {
 
 // "line:column path: message" of every note, one a line.
 std::string noted(const std::string& text, const ReadOptions& options = {}) {
-  const ReadResult result = read_scenario(text, options);
-  REQUIRE(result.scenario);
+  const auto result = read_scenario(text, options);
+  REQUIRE(result);
   std::string out;
-  for (const Problem& note : result.scenario->notes) {
+  for (const Problem& note : result->notes) {
     out += std::to_string(note.place.line) + ':' + std::to_string(note.place.column) + ' ' + note.path +
            ": " + note.message + '\n';
   }
@@ -140,10 +140,10 @@ TEST_CASE("labels that two variants share are noted") {
 TEST_CASE("a variant that removes what is not there is noted, with what it may have meant") {
   const std::string handler = R"("payments": {"handler": "id_check"})";
   const auto with = [&](const std::string& more) {
-    const ReadResult result = read_scenario(changed(handler, handler + ", " + more), {});
-    REQUIRE(result.scenario);
+    const auto result = read_scenario(changed(handler, handler + ", " + more), {});
+    REQUIRE(result);
     std::string out;
-    for (const Problem& note : result.scenario->notes)
+    for (const Problem& note : result->notes)
       out += note.path + ": " + note.message + " [" + note.nearest + "]\n";
     return out;
   };

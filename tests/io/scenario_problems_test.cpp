@@ -156,7 +156,8 @@ TEST_CASE("a problem of all variants is told once, one of some says of which") {
             .starts_with("10:86 board.payments.handler: There is no handler named \"id_chek\""));
   CHECK(read_scenario(changed("\"prefetch\": 3", "\"prefetch\": 3, \"handler\": \"id_chek\""),
                       {.variants = {"id-check"}})
-            .problems.size() == 1);
+            .error_or({})
+            .size() == 1);
 }
 
 TEST_CASE("everything that is wrong is told at once, in the order of the file") {
@@ -171,9 +172,9 @@ TEST_CASE("everything that is wrong is told at once, in the order of the file") 
   change("\"job\": 4", "\"job\": 0");
   change("\"none\"", "\"non\"");
   change("\"id_check\"", "\"id_chek\"");
-  const ReadResult result = read_scenario(text, {});
+  const auto result = read_scenario(text, {});
   std::vector<std::string> paths;
-  for (const Problem& problem : result.problems) paths.push_back(problem.path);
+  for (const Problem& problem : result.error_or({})) paths.push_back(problem.path);
   CHECK(paths == std::vector<std::string>{"sumary", "seed", "board.users.arrivals", "board.broker.tries",
                                           "board.broker.tries", "links.1.protocol", "faults.0.job",
                                           "goals.duplicates", "board.payments.handler"});
@@ -199,7 +200,7 @@ TEST_CASE("a misspelled word in one part causes no error in another, in a fault 
   for (const std::string word : {"record", "handler", "entities", "jobs", "set"}) {
     std::string misspelled = file;
     misspelled.insert(misspelled.find('"' + word + '"') + 2, "x");
-    const std::vector<Problem> problems = read_scenario(misspelled, {}).problems;
+    const std::vector<Problem> problems = read_scenario(misspelled, {}).error_or({});
     INFO(told(misspelled));
     REQUIRE(problems.size() == 1);
     CHECK(problems.front().nearest == word);

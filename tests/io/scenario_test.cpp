@@ -14,10 +14,10 @@ namespace ackboard::scenario_test {
 namespace {
 
 Scenario scenario_of(std::string_view text, const ReadOptions& options = {}) {
-  ReadResult result = read_scenario(text, options);
-  INFO(problems_text(result.problems));
-  REQUIRE(result.scenario);
-  return std::move(*result.scenario);
+  auto result = read_scenario(text, options);
+  INFO(problems_text(result.error_or({})));
+  REQUIRE(result);
+  return std::move(*result);
 }
 
 std::int64_t measured(const Variant& variant, std::string_view measure) {

@@ -117,7 +117,7 @@ std::vector<Node> bundled_boards() {
   }
   std::vector<Node> boards;
   for (const std::string& file : files) {
-    const Scenario scenario = read_scenario(file_text(file), {}).scenario.value_or(Scenario{});
+    const Scenario scenario = read_scenario(file_text(file), {}).value_or(Scenario{});
     for (const Variant& variant : scenario.variants) boards.push_back(variant.document);
   }
   return boards;

@@ -21,15 +21,15 @@ constexpr std::array kQuantities = {Q::count, Q::duration, Q::memory, Q::process
 
 std::int64_t amount(Quantity quantity, std::string_view text) {
   const auto parsed = parse_amount(quantity, text);
-  INFO(text << ": " << parsed.sentence);
+  INFO(text << ": " << parsed.error_or({}).sentence);
   REQUIRE(parsed);
-  return *parsed.value;
+  return *parsed;
 }
 
 std::string sentence(Quantity quantity, std::string_view text) {
   const auto parsed = parse_amount(quantity, text);
-  CHECK(parsed.value.has_value() == parsed.sentence.empty());
-  return parsed.sentence;
+  CHECK((parsed.has_value() || !parsed.error().sentence.empty()));
+  return parsed.error_or({}).sentence;
 }
 
 Duration duration(std::string_view text) { return Duration{amount(Q::duration, text)}; }
@@ -54,8 +54,8 @@ TEST_CASE("a duration is read exactly, with and without a space") {
   CHECK(duration("0 s") == 0s);
   CHECK(duration("9223372036854775807 ns") == Duration::max());
   CHECK(duration("9223372036.854775807 s") == Duration::max());
-  CHECK(*parse_duration("40.1465 s").value == 40'146'500us);
-  CHECK_FALSE(parse_duration("40.1465").sentence.empty());
+  CHECK(*parse_duration("40.1465 s") == 40'146'500us);
+  CHECK_FALSE(parse_duration("40.1465").error_or({}).empty());
 }
 
 TEST_CASE("a duration that is none is refused with what was expected") {

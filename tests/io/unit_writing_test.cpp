@@ -62,7 +62,7 @@ TEST_CASE("what exact_text writes is read back as the same amount", "[slow]") {
     const std::int64_t value = any_amount(random);
     for (const Quantity quantity : kQuantities) {
       const std::string text = exact_text(quantity, value);
-      if (parse_amount(quantity, text).value != value) {
+      if (parse_amount(quantity, text) != value) {
         FAIL(quantity_row(quantity).noun << " " << value << ": " << text);
       }
     }
@@ -119,7 +119,7 @@ TEST_CASE("a rounded amount is never more than half of its third digit away", "[
     for (const Quantity quantity : kQuantities) {
       std::string text = rounded_text(quantity, value);
       text.erase(std::remove(text.begin(), text.end(), ','), text.end());
-      const auto read = parse_amount(quantity, text).value;
+      const auto read = parse_amount(quantity, text);
       const bool money = quantity == Q::money && value >= 10'000;
       const std::int64_t most = money ? std::max<std::int64_t>(5'000, value / 200) : value / 200;
       if (!read || std::abs(*read - value) > most)

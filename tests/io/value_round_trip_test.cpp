@@ -1,4 +1,5 @@
 // Values are written so that they are read back as themselves.
+#include <expected>
 #include <vector>
 
 #include "io/document/patch.hpp"
@@ -24,7 +25,7 @@ std::vector<ParamSpec> all_specs() {
 }
 
 // Written, put into a document as --set does, and read again.
-Parsed<Value> there_and_back(const ParamSpec& spec, const Value& value, Node& node) {
+std::expected<Value, std::string> there_and_back(const ParamSpec& spec, const Value& value, Node& node) {
   node = value_from_text(value_text(spec, value));
   return read_value(spec, node);
 }
@@ -39,7 +40,7 @@ TEST_CASE("every default and every bound of the catalog is read back as itself")
       if (std::holds_alternative<std::monostate>(value) || is_other) continue;
       CAPTURE(std::string(spec.name), value_text(spec, value));
       Node node;
-      CHECK(there_and_back(spec, value, node).value == value);
+      CHECK(there_and_back(spec, value, node) == value);
     }
   }
 }
@@ -48,12 +49,12 @@ TEST_CASE("every choice and every preset of the catalog is read back as itself")
   for (const ParamSpec& spec : all_specs()) {
     for (const std::string_view name : spec.choices) {
       const Node node = value_from_text(name);
-      CHECK(value_text(spec, *read_value(spec, node).value) == name);
+      CHECK(value_text(spec, *read_value(spec, node)) == name);
     }
   }
   for (const HandlerPreset& preset : handler_presets()) {
     const Node node = value_from_text(preset.name);
-    CHECK(read_value(kHandler, node).value == Value{*handler_preset(preset.name)});
+    CHECK(read_value(kHandler, node) == Value{*handler_preset(preset.name)});
   }
 }
 
@@ -62,11 +63,11 @@ TEST_CASE("any mean gap of random arrivals is read back as itself") {
   for (std::int64_t gap = 1; gap < 1'000'000'000'000; gap = gap * 7 / 5 + 1) {
     const Value value = Arrivals{Arrivals::Shape::poisson, Duration{gap}, {}};
     Node node = value_from_text(value_text(arrivals, value));
-    const auto first = std::get<Arrivals>(*read_value(arrivals, node).value);
+    const auto first = std::get<Arrivals>(*read_value(arrivals, node));
     CAPTURE(gap, value_text(arrivals, value));
     // A rate is kept in millionths a second; of a slow one that is coarser than a nanosecond of the gap.
     if (gap < 30'000'000) CHECK(first.gap == Duration{gap});
-    CHECK(there_and_back(arrivals, first, node).value == Value{first});
+    CHECK(there_and_back(arrivals, first, node) == Value{first});
   }
 }
 

@@ -16,8 +16,8 @@ constexpr std::array<std::string_view, 2> kColours{"red", "green"};
 // What a JSON text means to a parameter: the text of the value, or the sentence about what is wrong.
 std::string read(const ParamSpec& spec, std::string_view json) {
   const Node node = node_of(json);
-  const Parsed<Value> value = read_value(spec, node);
-  return value ? value_text(spec, *value.value) : value.sentence;
+  const auto value = read_value(spec, node);
+  return value ? value_text(spec, *value) : value.error();
 }
 
 std::string faults(const ParamSpec& spec, std::string_view json) {
@@ -68,8 +68,8 @@ TEST_CASE("each type of value is written as people write it") {
 
 TEST_CASE("no limit has a word of its own where there may be none") {
   const Node unlimited = node_of(R"("unlimited")"), never = node_of(R"("never")");
-  CHECK(std::get<std::int64_t>(*read_value(kTries, unlimited).value) == INT64_MAX);
-  CHECK(std::get<Duration>(*read_value(kTimeout, never).value) == kEndless);
+  CHECK(std::get<std::int64_t>(*read_value(kTries, unlimited)) == INT64_MAX);
+  CHECK(std::get<Duration>(*read_value(kTimeout, never)) == kEndless);
   CHECK(read(kTries, R"("unlimited")") == "unlimited");
   CHECK(read(kTimeout, R"("never")") == "never");
   CHECK(read(spec_of(ParamType::duration), R"("never")") ==

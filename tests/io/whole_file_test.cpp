@@ -140,7 +140,7 @@ TEST_CASE("a link that was planted where a temporary file was expected is not wr
   put(folder.file("victim"), "precious");
   const std::string expected = folder.file("mine.json") + "." + std::to_string(::getpid()) + ".new";
   fs::create_symlink("victim", expected);
-  CHECK(write_whole_file(folder.file("mine.json"), kOld, FileKind::scenario).empty());
+  CHECK(write_whole_file(folder.file("mine.json"), kOld, FileKind::scenario));
   CHECK(file_text(folder.file("mine.json")) == kOld);
   CHECK(file_text(folder.file("victim")) == "precious");
 }

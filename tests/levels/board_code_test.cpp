@@ -20,7 +20,7 @@ std::string code_of_solution(std::string_view name) {
 
 TEST_CASE("a code gives the board back", "[slow]") {
   for (const LevelFile& file : level_files()) {
-    const Level level = *read_level(file.text).level;
+    const Level level = *read_level(file.text);
     INFO(file.name);
     std::vector<Variant> boards{level.untouched, level.solution};
     boards.insert(boards.end(), level.answers.begin(), level.answers.end());
@@ -67,7 +67,7 @@ TEST_CASE("codes stay what they are") {
 TEST_CASE("the code of a step has what the step states, by names and in base units") {
   const std::string text = sound_level_with(
       "\"effect\", \"commit\", \"ack\"]", R"({"step": "effect", "name": "charge", "takes": "1 s"}, "ack"])");
-  const Level level = *read_level(text).level;
+  const Level level = *read_level(text);
   const std::vector<HandlerStep>& steps = level.lesson.may_change[0].steps;
   const std::string code = board_code(level, {{0, Handler{{}, {steps[3], steps[4]}}}});
   const std::vector<std::uint8_t> bytes =

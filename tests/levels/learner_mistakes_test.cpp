@@ -20,9 +20,9 @@ std::vector<MainCause> causes_on(const char* name, const std::map<std::string, s
   const Level level = level_named(name);
   Node file = variant_file(level.untouched, level.name, level.summary, level.seed);
   for (const auto& [path, value] : changes) (void)set_path(file, path, value_from_text(value));
-  const ReadResult read = read_scenario(document_text(file), {});
-  REQUIRE(read.scenario);
-  const Variant& variant = read.scenario->variants.front();
+  const auto read = read_scenario(document_text(file), {});
+  REQUIRE(read);
+  const Variant& variant = read->variants.front();
   std::vector<MainCause> causes = main_causes(Recording(variant, level.seed), 3);
   for (MainCause& cause : causes) cause.sequence = in_card_words(cause.sequence, variant.board);
   return causes;

@@ -64,8 +64,7 @@ std::vector<CensusCount> judged_one_by_one(const Level& level) {
 
 TEST_CASE("a census counts the boards that win two stars when they are judged one by one") {
   // Without crashes short handlers hold too.
-  const Level level =
-      *read_level(sound_level_with("[\"lose\", \"crash\"]", "[\"lose\"]", small_level())).level;
+  const Level level = *read_level(sound_level_with("[\"lose\", \"crash\"]", "[\"lose\"]", small_level()));
   const Census census = take_census(level, {});
   CHECK_FALSE(census.counts.empty());
   CHECK(census.counts == judged_one_by_one(level));
@@ -97,7 +96,7 @@ TEST_CASE("a level with too many boards has no census, rather than a wrong one",
 TEST_CASE("a census is of the board and its rules, not of the texts and answers of its level") {
   const std::string subject = census_subject(sound_level());
   const auto subject_with = [](std::string_view from, std::string_view to) {
-    return census_subject(*read_level(sound_level_with(from, to)).level);
+    return census_subject(*read_level(sound_level_with(from, to)));
   };
   CHECK(subject.size() == 16);
   CHECK(subject_with("\"title\": \"Sound\"", "\"title\": \"Other\"") == subject);

@@ -61,7 +61,7 @@ TEST_CASE("every offence is told, with its place") {
 TEST_CASE("a step may be offered several times, and each states something else") {
   const std::string text = sound_level_with(
       "\"steps\": [\"begin\", ", "\"steps\": [\"begin\", {\"step\": \"record\", \"key\": \"message_id\"}, ");
-  const Level level = *read_level(text).level;
+  const Level level = *read_level(text);
   const auto told_of = [&](const std::string& key) {
     const std::string record = R"({"step": "record", "key": ")" + key + "\"}";
     return told(answer_with(level, board("[" + record + ", \"effect\", \"ack\"]")).problems);
@@ -128,8 +128,7 @@ TEST_CASE("any board that meets the goals wins, not only the stored solution") {
 TEST_CASE("values that do not fit together are told, and what is not allowed besides") {
   const Level level = *read_level(sound_level_with("\"board.payments.workers\": {\"one_of\": [1, 2, 4, 8]}",
                                                    "\"board.payments.workers\": {\"one_of\": [1, 2, 4, 8]},\n"
-                                                   "\"board.payments.vcpu\": {\"one_of\": [0.1, 2]}"))
-                           .level;
+                                                   "\"board.payments.vcpu\": {\"one_of\": [0.1, 2]}"));
   const std::string text = R"({"kind": "payment_provider", "vcpu": 0.1, "workers": 8, "prefetch": 8,
     "handling_time": "1.5 s", "handler": ["effect", "ack"]})";
   const ReadAnswer read = answer_with(
@@ -143,7 +142,7 @@ TEST_CASE("values that do not fit together are told, and what is not allowed bes
 
 TEST_CASE("the document of the changes is read back as the same changes") {
   for (const LevelFile& file : level_files()) {
-    const Level level = *read_level(file.text).level;
+    const Level level = *read_level(file.text);
     INFO(file.name);
     const Changes changes = changes_between(level, level.solution.board);
     const ReadAnswer read = read_answer(level, document_text(document_with(level, changes)));

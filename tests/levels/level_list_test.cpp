@@ -43,12 +43,13 @@ TEST_CASE("every level file stands in the list, once") {
 
 TEST_CASE("every level is valid, and is named as its file") {
   for (const LevelFile& file : level_files()) {
-    const LevelResult read = read_level(file.text);
+    const auto read = read_level(file.text);
     INFO(file.name);
-    for (const Problem& problem : read.problems) INFO(place_text(problem.place) << ": " << problem.message);
-    REQUIRE(read.level);
-    CHECK(read.level->name == file.name);
-    for (const Problem& advice : read.level->lesson.advice) FAIL_CHECK(advice.path << ": " << advice.message);
+    for (const Problem& problem : read.error_or({}))
+      INFO(place_text(problem.place) << ": " << problem.message);
+    REQUIRE(read);
+    CHECK(read->name == file.name);
+    for (const Problem& advice : read->lesson.advice) FAIL_CHECK(advice.path << ": " << advice.message);
     CHECK(find_level(file.name) == find_level(std::to_string(*find_level(file.name) + 1)));
   }
 }

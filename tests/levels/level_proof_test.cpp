@@ -11,10 +11,10 @@ namespace {
 
 // The claims that fail, one a line.
 std::string failed(const std::string& text, const ProofOptions& options = {}) {
-  const LevelResult read = read_level(text);
-  INFO(told(read.problems));
-  REQUIRE(read.level);
-  const Proof proof = prove(*read.level, options);
+  const auto read = read_level(text);
+  INFO(told(read.error_or({})));
+  REQUIRE(read);
+  const Proof proof = prove(*read, options);
   std::string out;
   for (const Claim& claim : proof.claims) {
     if (!claim.holds) out += claim.words + ": " + claim.objection + '\n';
@@ -134,14 +134,14 @@ TEST_CASE("a level that falls to the solution of its neighbour is found") {
   other = sound_level_with("\"name\": \"sound\"", "\"name\": \"before\"", other);
   other = sound_level_with("{\"lease\": \"5 s\"}, \"bank\": {\"handler\": \"id_check\"}",
                            "{\"lease\": \"6 s\"}, \"bank\": {\"handler\": \"id_check\"}", other);
-  options.neighbours.push_back(*read_level(other).level);
+  options.neighbours.push_back(*read_level(other));
   CHECK(failed(std::string(kSoundLevel), options) ==
         "the solution of \"before\" loses a star here: It wins all three.\n");
 }
 
 TEST_CASE("a solution is run on a hundred seeds if its run draws at random") {
   const Level level =
-      *read_level(sound_level_with("\"arrivals\": \"at once\"", "\"arrivals\": \"poisson 5/s\"")).level;
+      *read_level(sound_level_with("\"arrivals\": \"at once\"", "\"arrivals\": \"poisson 5/s\""));
   const Proof proof = prove(level, {});
   const bool on_seeds = std::any_of(proof.claims.begin(), proof.claims.end(), [](const Claim& claim) {
     return claim.words == "the solution meets the goals on 100 seeds";

@@ -58,17 +58,17 @@ std::string spoilt(std::string_view from, std::string_view to) {
   std::string text(kLevel);
   const std::size_t at = text.find(from);
   REQUIRE(at != std::string::npos);
-  const LevelResult read = read_level(text.replace(at, from.size(), to));
-  CHECK(read.level.has_value() == read.problems.empty());
-  return told(read.problems);
+  const auto read = read_level(text.replace(at, from.size(), to));
+  CHECK((read.has_value() || !read.error().empty()));
+  return told(read.error_or({}));
 }
 
 // The same for a change that leaves the level valid.
 Lesson lesson_with(std::string_view from, std::string_view to) {
-  const LevelResult read = read_level(sound_level_with(from, to, std::string(kLevel)));
-  INFO(told(read.problems));
-  REQUIRE(read.level);
-  return read.level->lesson;
+  const auto read = read_level(sound_level_with(from, to, std::string(kLevel)));
+  INFO(told(read.error_or({})));
+  REQUIRE(read);
+  return read->lesson;
 }
 
 std::string advised(std::string_view from, std::string_view to) { return told(lesson_with(from, to).advice); }
@@ -76,10 +76,10 @@ std::string advised(std::string_view from, std::string_view to) { return told(le
 }  // namespace
 
 TEST_CASE("a level is read with all that it says") {
-  const LevelResult read = read_level(kLevel);
-  CHECK(told(read.problems).empty());
-  REQUIRE(read.level);
-  const Lesson& lesson = read.level->lesson;
+  const auto read = read_level(kLevel);
+  CHECK(told(read.error_or({})).empty());
+  REQUIRE(read);
+  const Lesson& lesson = read->lesson;
   CHECK(lesson.title == "Sample");
   CHECK(lesson.hints[2] == "Three.");
   CHECK(lesson.prediction->measure == find_measure_kind("duplicates"));
@@ -93,12 +93,12 @@ TEST_CASE("a level is read with all that it says") {
   CHECK(lesson.may_change[0].steps[1].takes == fixed_delay(1ms));
   CHECK(amount_of(lesson.may_change[1].one_of[2]) == 10);
   CHECK(lesson.may_change[2].one_of.size() == lesson.may_change[2].spec->choices.size());
-  CHECK(read.level->answers[1].name == "first");
+  CHECK(read->answers[1].name == "first");
   CHECK(lesson.answers[1].broken_by.has_value());
 }
 
 TEST_CASE("a level may name its concept, with a snippet that keeps its indentation") {
-  CHECK_FALSE(read_level(kLevel).level->lesson.at_work);
+  CHECK_FALSE(read_level(kLevel)->lesson.at_work);
   const auto with = [](const std::string& snippet) {
     return R"("concept": {"term": "Outbox", "meaning": "A table.", "snippet_for": "SQL", "snippet": )" +
            snippet + R"(}, "debrief")";
@@ -116,7 +116,8 @@ TEST_CASE("a scenario without a level is no level") {
   std::string text(kLevel);
   const std::size_t at = text.find("\"level\": {"), end = text.find("\"variants\"");
   text.erase(at, end - at);
-  CHECK(told(read_level(text).problems) == "0:0 : \"level\" is missing: this is a scenario, not a level.\n");
+  CHECK(told(read_level(text).error_or({})) ==
+        "0:0 : \"level\" is missing: this is a scenario, not a level.\n");
 }
 
 TEST_CASE("what a level lacks is told with the place of the level") {
@@ -217,7 +218,7 @@ TEST_CASE("a prediction is chosen from three or four amounts, and explained") {
 }
 
 TEST_CASE("the sentence that explains a prediction has the counts of the run") {
-  const Level level = *read_level(kLevel).level;
+  const Level level = *read_level(kLevel);
   const RunReport report = run_and_judge(level.untouched.board, level.seed, {});
   CHECK(because_words(*level.lesson.prediction, report) == "5 deliveries of 3 payments, 2 too many.");
 }

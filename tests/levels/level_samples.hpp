@@ -13,7 +13,7 @@ namespace ackboard {
 inline Level level_named(std::string_view name) {
   const std::optional<std::size_t> at = find_level(name);
   REQUIRE(at);
-  return *read_level(level_files()[*at].text).level;
+  return *read_level(level_files()[*at].text);
 }
 
 // The runs of a level's variants, by the name of the variant.
@@ -123,7 +123,7 @@ inline std::string sound_level_with(std::string_view from, std::string_view to,
   return text.replace(at, from.size(), to);
 }
 
-inline Level sound_level() { return *read_level(kSoundLevel).level; }
+inline Level sound_level() { return *read_level(kSoundLevel); }
 
 // The board of a level with one text in the place of another.
 inline ReadAnswer answer_with(const Level& level, std::string_view board) {

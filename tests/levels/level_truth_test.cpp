@@ -38,10 +38,10 @@ std::set<std::string_view> violated_goals(const VariantSearch& search) {
 // Runs `ackboard search FILE --variant solution`.
 void check_best_answer(std::string_view name) {
   INFO(name);
-  ReadResult read = read_scenario_or_level(level_files()[find_level(name).value()].text, {});
-  REQUIRE(read.scenario);
-  std::erase_if(read.scenario->variants, [](const Variant& variant) { return variant.name != kSolution; });
-  const ScenarioSearch search = search_scenario(*read.scenario, {}, {});
+  auto read = read_scenario_or_level(level_files()[find_level(name).value()].text, {});
+  REQUIRE(read);
+  std::erase_if(read->variants, [](const Variant& variant) { return variant.name != kSolution; });
+  const ScenarioSearch search = search_scenario(*read, {}, {});
   REQUIRE(search.variants.size() == 1);
   const std::optional<AnswerLimit> limit = level_named(name).lesson.debrief.limit;
   CHECK(status_of(search) == (limit ? ExitStatus::goal_missed : ExitStatus::all_met));
@@ -281,7 +281,7 @@ TEST_CASE("a limit must name a level that exists", "[truth]") {
       R"("source": "A source", "limit": {"misses": ["duplicates"], "why": "So.", "see": "poisson"})");
   ProofOptions options;
   options.seeds = 1;
-  const Proof proof = prove(read_level(text).level.value(), options);
+  const Proof proof = prove(read_level(text).value(), options);
   CHECK(std::any_of(proof.claims.begin(), proof.claims.end(), [](const Claim& claim) {
     return claim.objection == R"(There is no level named "poisson". Did you mean "poison"?)";
   }));

@@ -91,7 +91,7 @@ TEST_CASE("a level can offer to leave a parameter unset") {
   CHECK(refusal(rule, Value{}).empty());
   CHECK(refusal(rule, Duration{2s}) == "This level allows never, 10 s, 1 min, 5 min or 1 h.");
   // The lease has a default, so it cannot be unset.
-  CHECK_FALSE(read_level(sound_level_with(R"(["1 s", "5 s")", R"([null, "1 s", "5 s")")).level);
+  CHECK_FALSE(read_level(sound_level_with(R"(["1 s", "5 s")", R"([null, "1 s", "5 s")")));
 }
 
 TEST_CASE("a level that asks the player to break it must pass without faults") {
@@ -104,7 +104,7 @@ TEST_CASE("a level that asks the player to break it must pass without faults") {
   CHECK(objection(level_named("the-redis-guard")).empty());
   CHECK(objection(sound_level()) == "not checked");
   const std::string text = sound_level_with(R"("debrief")", R"("break_first": "Break it.", "debrief")");
-  CHECK(objection(*read_level(text).level) == "It misses a goal without any fault.");
+  CHECK(objection(*read_level(text)) == "It misses a goal without any fault.");
 }
 
 }  // namespace ackboard::levels_webhooks_test

@@ -31,8 +31,7 @@ class GatedFolder {
     std::string text = read_whole_file(designs_ + "/" + name).value();
     REQUIRE(contains(text, from));
     REQUIRE(write_whole_file(designs_ + "/" + name, text.replace(text.find(from), from.size(), to),
-                             FileKind::scenario)
-                .empty());
+                             FileKind::scenario));
   }
 
   [[nodiscard]] Answer gate(const std::string& format = "") const {

@@ -58,9 +58,9 @@ TEST_CASE("explanations use the terms of the product and keep the user's names")
 TEST_CASE("every broker product has terms of its own") {
   for (const std::string_view product : queue_product_names()) {
     CAPTURE(product);
-    const ReadResult read = read_scenario(product_board(product), {});
-    REQUIRE(read.scenario);
-    CHECK_FALSE(terms_of(read.scenario.value().variants.front().board).family.empty());
+    const auto read = read_scenario(product_board(product), {});
+    REQUIRE(read);
+    CHECK_FALSE(terms_of(read.value().variants.front().board).family.empty());
   }
 }
 

@@ -75,8 +75,8 @@ std::string schema_errors(const std::string& report) {
 // The report of a passing search whose only margin is this outage of the bank.
 Findings report_with_margin(int seconds) {
   const ScenarioFile file = scenario_of_text("a.json", payment("business_id"), {});
-  const auto search = std::make_shared<ScenarioSearch>(search_scenario(
-      *file.scenario, {.most_faults = 1, .kinds = *parse_fault_kinds("lose,crash").value}, {}));
+  const auto search = std::make_shared<ScenarioSearch>(
+      search_scenario(*file.scenario, {.most_faults = 1, .kinds = *parse_fault_kinds("lose,crash")}, {}));
   REQUIRE(status_of(*search) == ExitStatus::all_met);
   std::vector<ExplainedMargin>& margins = search->variants.front().margins;
   const auto limited = std::find_if(margins.begin(), margins.end(),
@@ -105,9 +105,9 @@ Answer package_says(const Designs& designs, const std::string& command) {
 
 TEST_CASE("a scenario states the assumptions of its search") {
   const auto searched = [](const std::string& more) {
-    const ReadResult read = read_scenario(payment("none", more), {});
-    REQUIRE(read.scenario);
-    return for_search(read.scenario->variants.back());
+    const auto read = read_scenario(payment("none", more), {});
+    REQUIRE(read);
+    return for_search(read->variants.back());
   };
   const Variant variant = searched(R"(, "search": {"assume": {"outage": "5 min", "pause": "1 min"}},
       "variants": {"v": {"search": {"assume": {"pause": null, "retry_within": "1 d", "redrive_within": "2 h"}}}})");
@@ -304,7 +304,7 @@ TEST_CASE("every report of a pass has its margins, and a margin that shrank is a
     INFO(report);
     CHECK(contains(report, "Safe while bank is down for up to 38 s"));
   }
-  const Baseline before_wide{"wide", report_json(wide), {}}, before_narrow{"narrow", report_json(narrow), {}};
+  const Baseline before_wide{"wide", report_json(wide)}, before_narrow{"narrow", report_json(narrow)};
   compare_with(before_narrow, wide, true);
   CHECK(wide.baseline.moved.empty());
   compare_with(before_wide, narrow, true);

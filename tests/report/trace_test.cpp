@@ -13,8 +13,8 @@
 namespace ackboard::testing::trace_test {
 
 TEST_CASE("a trace in lines of JSON has every entry, with what led to it") {
-  const ReadResult read = read_scenario(file_text(mini_board()), {});
-  const Playback playback(read.scenario->variants.front(), read.scenario->seed);
+  const auto read = read_scenario(file_text(mini_board()), {});
+  const Playback playback(read->variants.front(), read->seed);
   std::istringstream lines(ackboard_says({"trace", mini_board()}).out);
   std::size_t count = 0;
   for (std::string line; std::getline(lines, line); ++count) {
@@ -29,8 +29,8 @@ TEST_CASE("a trace in lines of JSON has every entry, with what led to it") {
 
 TEST_CASE("a streamed trace has the values of a recorded one", "[slow]") {
   const std::string file = source_path("tests/data/findings/search/stall-at-a-middle-job.json");
-  const ReadResult read = read_scenario(file_text(file), {});
-  const Recording recording(read.scenario->variants.front(), read.scenario->seed);
+  const auto read = read_scenario(file_text(file), {});
+  const Recording recording(read->variants.front(), read->seed);
   std::istringstream lines(ackboard_says({"trace", file}).out);
   std::uint32_t count = 0;
   for (std::string line; std::getline(lines, line);) {

@@ -128,9 +128,9 @@ TEST_CASE("every kind is shown in a scenario") {
 TEST_CASE("every kind takes part in the run of a scenario") {
   std::set<std::string> used;
   for (const std::string& text : scenario_texts()) {
-    const ReadResult read = read_scenario(text, {});
-    REQUIRE(read.scenario);
-    for (const Variant& variant : read.scenario->variants) add_used_kinds(variant, read.scenario->seed, used);
+    const auto read = read_scenario(text, {});
+    REQUIRE(read);
+    for (const Variant& variant : read->variants) add_used_kinds(variant, read->seed, used);
   }
   for (const Named& kind : everything()) {
     if (kind.what == "preset") continue;  // a board has only the preset's steps

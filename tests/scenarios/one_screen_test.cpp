@@ -22,7 +22,7 @@ std::ptrdiff_t lines_in(const std::string& text) { return std::count(text.begin(
 TEST_CASE("a template's pass has at most 12 lines, and its failure at most 24", "[large]") {
   for (const EmbeddedFile& design : design_files()) {
     const std::string path = template_path(design.name);
-    const Scenario scenario = read_scenario(file_text(path), {}).scenario.value();
+    const Scenario scenario = read_scenario(file_text(path), {}).value();
     for (const bool fails : {false, true}) {
       const auto variant =
           std::find_if(scenario.variants.begin(), scenario.variants.end(),

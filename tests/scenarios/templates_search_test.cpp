@@ -33,10 +33,10 @@ std::set<std::string> violated_goals(const Answer& search) {
 
 TEST_CASE("single faults violate exactly the goals that each variant of a template names", "[large]") {
   for (const std::string& path : template_paths()) {
-    const ReadResult read = read_scenario(file_text(path), {});
-    REQUIRE(read.scenario.has_value());
+    const auto read = read_scenario(file_text(path), {});
+    REQUIRE(read.has_value());
     bool has_safe_variant = false;
-    for (const Variant& variant : read.scenario.value().variants) {
+    for (const Variant& variant : read.value().variants) {
       CAPTURE(path, variant.name);
       std::set<std::string> expected;
       for (const MeasureKind* measure : variant.search_expected_misses)

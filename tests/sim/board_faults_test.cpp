@@ -35,10 +35,10 @@ FaultDraft with_choice(FaultDraft fault, std::string_view name, std::string_view
 using Places = std::vector<std::string>;
 
 Places places(const BoardDraft& draft) {
-  const BoardResult result = make_board(draft);
-  CHECK(result.board.has_value() == result.problems.empty());
+  const auto result = make_board(draft);
+  CHECK((result.has_value() || !result.error().empty()));
   Places all;
-  for (const BoardProblem& problem : result.problems) all.push_back(problem.path);
+  for (const BoardProblem& problem : result.error_or({})) all.push_back(problem.path);
   return all;
 }
 

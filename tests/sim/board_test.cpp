@@ -22,10 +22,10 @@ BoardDraft with_handler(std::initializer_list<std::string_view> steps) {
 
 // The places of all problems, in order.
 std::vector<std::string> places(const BoardDraft& draft) {
-  const BoardResult result = make_board(draft);
-  CHECK(result.board.has_value() == result.problems.empty());
+  const auto result = make_board(draft);
+  CHECK((result.has_value() || !result.error().empty()));
   std::vector<std::string> all;
-  for (const BoardProblem& problem : result.problems) {
+  for (const BoardProblem& problem : result.error_or({})) {
     CHECK_FALSE(problem.message.english.empty());
     all.push_back(problem.path);
   }

@@ -168,9 +168,9 @@ TEST_CASE("a powertools claim ends with the invocation, and its work is the call
 
 TEST_CASE("a claim that is probably not what its author meant gets a note") {
   const auto notes = [](const std::string& parts) {
-    const ReadResult read = read_scenario(patched(queue_board("sqs-standard"), with(parts)), {});
+    const auto read = read_scenario(patched(queue_board("sqs-standard"), with(parts)), {});
     std::string text;
-    for (const Problem& note : read.scenario.value().notes) text += note.message + "\n";
+    for (const Problem& note : read.value().notes) text += note.message + "\n";
     return text;
   };
   CHECK_THAT(notes(handler(R"("begin", "claim", "effect", "commit", "ack")")),

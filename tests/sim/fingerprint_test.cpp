@@ -47,13 +47,12 @@ void check_run(const Board& board, const RunOptions& options, const Pinned& pinn
 }
 
 void check_scenario(const std::string& file, const std::vector<Pinned>& pinned) {
-  const ReadResult result = read_scenario(text_of_file("scenarios/" + file), {});
-  REQUIRE(result.scenario.has_value());
-  REQUIRE(result.scenario->variants.size() == pinned.size());
+  const auto result = read_scenario(text_of_file("scenarios/" + file), {});
+  REQUIRE(result.has_value());
+  REQUIRE(result->variants.size() == pinned.size());
   for (std::size_t at = 0; at < pinned.size(); ++at) {
-    INFO(file << ", " << result.scenario->variants[at].name);
-    check_run(result.scenario->variants[at].board, {.seed = result.scenario->seed, .keep = Keep::fingerprint},
-              pinned[at]);
+    INFO(file << ", " << result->variants[at].name);
+    check_run(result->variants[at].board, {.seed = result->seed, .keep = Keep::fingerprint}, pinned[at]);
   }
 }
 
@@ -96,10 +95,10 @@ Pins recorded_pins() {
 
 void add_pins_of(const std::string& file, Pins& pins) {
   INFO(file);
-  const ReadResult read = read_scenario(text_of_file(file), {});
-  REQUIRE(read.scenario.has_value());
-  for (const Variant& variant : read.scenario->variants) {
-    const RunReport report = run_and_judge(variant.board, read.scenario->seed, variant.goals);
+  const auto read = read_scenario(text_of_file(file), {});
+  REQUIRE(read.has_value());
+  for (const Variant& variant : read->variants) {
+    const RunReport report = run_and_judge(variant.board, read->seed, variant.goals);
     std::ostringstream pin;
     pin << std::hex << std::setfill('0') << std::setw(16) << report.fingerprint << ' ' << std::setw(16)
         << report.unseed;

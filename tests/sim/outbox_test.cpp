@@ -144,10 +144,10 @@ TEST_CASE("a relay looks so often, and marks so many at once") {
 
 TEST_CASE("a board whose messages come from nowhere, or from themselves, is refused with a reason") {
   const auto told = [](const std::string& patch) {
-    const ReadResult read =
+    const auto read =
         read_scenario(kChain.substr(0, kChain.size() - 1) + R"(, "variants": {"one": )" + patch + "}}", {});
     std::string all;
-    for (const Problem& problem : read.problems) all += problem.message + "\n";
+    for (const Problem& problem : read.error_or({})) all += problem.message + "\n";
     return all;
   };
   CHECK(told(R"({"board": {"worker": {"handler": "id_check"}}})")

@@ -54,7 +54,7 @@ void check_shop(const std::string& scenario, const Counts& counts) {
 
 void check_error(const std::string& scenario, const std::string& words) {
   std::string all;
-  for (const Problem& problem : read_scenario(scenario, {}).problems)
+  for (const Problem& problem : read_scenario(scenario, {}).error_or({}))
     all += problem.message + " " + problem.nearest + "\n";
   INFO(all << "should have: " << words);
   CHECK(all.find(words) != std::string::npos);

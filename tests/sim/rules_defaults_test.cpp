@@ -18,7 +18,7 @@ std::size_t sent_at_first(const Run& run) {
 
 std::vector<Problem> problems_of(const std::string& patch) {
   const std::string open(kBoard.substr(0, kBoard.rfind('}')));
-  return read_scenario(open + R"(, "variants": {"patched": )" + patch + "}}", {}).problems;
+  return read_scenario(open + R"(, "variants": {"patched": )" + patch + "}}", {}).error_or({});
 }
 
 }  // namespace

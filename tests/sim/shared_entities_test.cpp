@@ -17,9 +17,9 @@ std::int64_t balance_after(const Run& run, std::uint32_t job = 1) {
 }
 
 void check_reader_says(const std::string& scenario, const std::string& words) {
-  const ReadResult read = read_scenario(scenario, {});
+  const auto read = read_scenario(scenario, {});
   std::string all;
-  for (const Problem& each : read.scenario ? read.scenario->notes : read.problems)
+  for (const Problem& each : read ? read->notes : read.error())
     all += each.path + ": " + each.message + " ~" + each.nearest + '\n';
   INFO(all << "should have: " << words);
   CHECK(all.find(words) != std::string::npos);
@@ -34,9 +34,8 @@ std::size_t count_of(const Run& run, std::string_view event) {
 }  // namespace
 
 TEST_CASE("a top-up overwrites a debit on a shared balance, unless both take its mutex") {
-  const ReadResult read = read_scenario(finding("designs/shared-entities"), {});
-  const Run bug(read.scenario.value().variants.at(0).board, {}),
-      mutex(read.scenario.value().variants.at(1).board, {});
+  const auto read = read_scenario(finding("designs/shared-entities"), {});
+  const Run bug(read.value().variants.at(0).board, {}), mutex(read.value().variants.at(1).board, {});
   CHECK(balance_after(bug) == 150);
   CHECK(bug.count("wrong_totals") == 1);
   CHECK(tell_cause(bug.board(), bug.trace(), ToldBy::wrong_total)

@@ -245,7 +245,7 @@ TEST_CASE("both hashes include the rows of a store") {
 TEST_CASE("a step of a store needs exactly one link that can run it") {
   BoardDraft draft = draft_of({.lock_at = ""});
   const auto first_problem = [&draft] {
-    return std::string(make_board(draft).problems.at(0).message.english);
+    return std::string(make_board(draft).error_or({}).at(0).message.english);
   };
   CHECK(first_problem().find("several possible destinations") != std::string::npos);
   draft.parts.resize(3);

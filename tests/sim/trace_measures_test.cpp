@@ -19,12 +19,12 @@ struct TracedRun {
 };
 
 TracedRun run_variant(const std::string& file, std::size_t variant) {
-  ReadResult result = read_scenario(text_of_file("scenarios/" + file), {});
-  REQUIRE(result.scenario.has_value());
+  auto result = read_scenario(text_of_file("scenarios/" + file), {});
+  REQUIRE(result.has_value());
   TracedRun run;
-  run.board = std::move(result.scenario->variants.at(variant).board);
+  run.board = std::move(result->variants.at(variant).board);
   Simulation simulation(run.board);
-  run.tally = simulation.run({.seed = result.scenario->seed, .keep = Keep::trace});
+  run.tally = simulation.run({.seed = result->seed, .keep = Keep::trace});
   run.measures = measures_of_trace(simulation.trace(), run.board, run.tally.ending);
   run.wrong = wrong_measures(simulation.trace(), run.board, run.tally);
   return run;

@@ -60,10 +60,10 @@ TEST_CASE("on the big board the payments 10, 20, 30 and so on are the ones charg
 TEST_CASE("every fifth acknowledgment lost on the big board gives 400 duplicates") {
   ReadOptions options;
   options.set = {{"faults.0.every", "5"}};
-  const ReadResult result = read_scenario(text_of_file("scenarios/" + kBig), options);
-  REQUIRE(result.scenario.has_value());
-  CHECK(Run(result.scenario->variants.at(0).board, {}).count("duplicates") == 400);
-  CHECK(Run(result.scenario->variants.at(1).board, {}).count("duplicates") == 0);
+  const auto result = read_scenario(text_of_file("scenarios/" + kBig), options);
+  REQUIRE(result.has_value());
+  CHECK(Run(result->variants.at(0).board, {}).count("duplicates") == 400);
+  CHECK(Run(result->variants.at(1).board, {}).count("duplicates") == 0);
 }
 
 TEST_CASE("the mini board delivers 13 times and charges one payment twice without the check, none with it") {

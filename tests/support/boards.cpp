@@ -15,13 +15,13 @@ namespace {
 Variant read_variant(std::string_view text, const std::string& name) {
   ReadOptions options;
   options.variants = {name};
-  ReadResult result = read_scenario(text, options);
+  auto result = read_scenario(text, options);
   std::string problems;
-  for (const Problem& problem : result.problems) problems += problem.path + ": " + problem.message + "\n";
+  for (const Problem& problem : result.error_or({})) problems += problem.path + ": " + problem.message + "\n";
   INFO(text);
   INFO(problems);
-  REQUIRE(result.scenario.has_value());
-  return std::move(result.scenario->variants.front());
+  REQUIRE(result.has_value());
+  return std::move(result->variants.front());
 }
 
 std::string job_text(const Entry& entry) {

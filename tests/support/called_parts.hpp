@@ -10,9 +10,9 @@ namespace ackboard::testing {
 
 // Removes the services that a scenario without variants never calls, with their links.
 inline std::string without_uncalled_parts(const std::string& scenario) {
-  const ReadResult read = read_scenario(scenario, {});
-  if (!read.scenario || read.scenario->states_variants) return scenario;
-  const std::vector<std::string> doubts = blind_spots_of(read.scenario->variants.front());
+  const auto read = read_scenario(scenario, {});
+  if (!read || read->states_variants) return scenario;
+  const std::vector<std::string> doubts = blind_spots_of(read->variants.front());
   if (doubts.empty()) return scenario;
   auto file = nlohmann::ordered_json::parse(scenario, nullptr, true, true);
   for (const std::string& doubt : doubts) {

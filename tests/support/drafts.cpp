@@ -155,10 +155,10 @@ BoardDraft three_parts() {
 }
 
 Board must_make(const BoardDraft& draft) {
-  BoardResult result = make_board(draft);
-  if (result.board) return std::move(*result.board);
+  auto result = make_board(draft);
+  if (result) return std::move(*result);
   std::string all;
-  for (const BoardProblem& problem : result.problems)
+  for (const BoardProblem& problem : result.error())
     all += problem.path + ' ' + problem.message.english + '\n';
   throw std::invalid_argument(all + describe(draft));
 }

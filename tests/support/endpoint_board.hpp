@@ -48,7 +48,7 @@ inline std::string handler(const std::string& steps, const std::string& more = "
 // The errors of the patched scenario, as "path: message" lines.
 inline std::string errors_of(const std::string& scenario, const std::string& patch) {
   std::string text;
-  for (const Problem& problem : read_scenario(patched(scenario, patch), {}).problems)
+  for (const Problem& problem : read_scenario(patched(scenario, patch), {}).error_or({}))
     text += problem.path + ": " + problem.message + "\n";
   return text;
 }

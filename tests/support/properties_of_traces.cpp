@@ -137,7 +137,7 @@ std::string differs_in_draws(const Sample& sample, const BoardDraft& draft) {
 
 // Entities, a cache or a provider's events need certain steps, so not every handler fits a random design.
 bool fits(const Sample& sample, const BoardDraft& draft) {
-  return sample.number < kDesigns || make_board(draft).board.has_value();
+  return sample.number < kDesigns || make_board(draft).has_value();
 }
 
 bool is_selected(const FaultDraft& fault) {

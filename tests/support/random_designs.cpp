@@ -45,7 +45,7 @@ class DesignRoller {
     if (!dice_.one_in(chances)) return;
     BoardDraft before = draft_;
     change();
-    if (!make_board(draft_).board) draft_ = std::move(before);
+    if (!make_board(draft_)) draft_ = std::move(before);
   }
 
   auto find(std::string_view name) {

@@ -43,10 +43,10 @@ inline std::string changed(std::string_view from, std::string_view to) {
 
 // All problems of a text, one a line: "line:column path: message -> nearest".
 inline std::string told(const std::string& text, const ReadOptions& options = {}) {
-  const ReadResult result = read_scenario(text, options);
-  CHECK(result.scenario.has_value() == result.problems.empty());
+  const auto result = read_scenario(text, options);
+  CHECK((result.has_value() || !result.error().empty()));
   std::string out;
-  for (const Problem& problem : result.problems) {
+  for (const Problem& problem : result.error_or({})) {
     out += std::to_string(problem.place.line) + ':' + std::to_string(problem.place.column) + ' ' +
            problem.path + ": " + problem.message;
     if (!problem.nearest.empty()) out += " -> " + problem.nearest;

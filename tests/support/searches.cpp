@@ -23,12 +23,12 @@ SearchOptions usual_search(std::uint32_t faults) {
 Variant searched(const std::string& scenario, const std::string& variant) {
   ReadOptions options;
   if (!variant.empty()) options.variants = {variant};
-  ReadResult result = read_scenario(without_uncalled_parts(scenario), options);
+  auto result = read_scenario(without_uncalled_parts(scenario), options);
   std::string problems;
-  for (const Problem& problem : result.problems) problems += problem.path + ": " + problem.message + "\n";
+  for (const Problem& problem : result.error_or({})) problems += problem.path + ": " + problem.message + "\n";
   INFO(scenario << '\n' << problems);
-  REQUIRE(result.scenario.has_value());
-  return variant_to_search(std::move(result.scenario.value().variants.front()), false);
+  REQUIRE(result.has_value());
+  return variant_to_search(std::move(result.value().variants.front()), false);
 }
 
 std::string patched(const std::string& scenario, const std::string& patch) {

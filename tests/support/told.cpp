@@ -5,13 +5,13 @@
 namespace ackboard {
 
 std::vector<Variant> variants_of(const std::string& text) {
-  ReadResult result = read_scenario(text, {});
+  auto result = read_scenario(text, {});
   std::string problems;
-  for (const Problem& problem : result.problems) problems += problem.path + ": " + problem.message + "\n";
+  for (const Problem& problem : result.error_or({})) problems += problem.path + ": " + problem.message + "\n";
   INFO(text);
   INFO(problems);
-  REQUIRE(result.scenario.has_value());
-  return std::move(result.scenario->variants);
+  REQUIRE(result.has_value());
+  return std::move(result->variants);
 }
 
 Board patched(std::string_view scenario, const std::string& patch) {

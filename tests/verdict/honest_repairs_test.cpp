@@ -33,7 +33,7 @@ std::string first_changes(const std::string& scenario, const std::string& varian
 // Why the screen rejects one new value in a design that fails.
 std::string rejection_of(const std::string& scenario, const std::string& part, const ParamSetting& setting,
                          std::uint32_t faults = 1) {
-  const Variant variant = read_scenario(scenario, {}).scenario.value().variants.front();
+  const Variant variant = read_scenario(scenario, {}).value().variants.front();
   Screener screen(variant, {usual_search(faults)});
   REQUIRE(screen.examine(screen.read(variant.document, {}).value(), Timings::none).failure.has_value());
   const std::vector<Remedy> changes{{part, setting.name, "", kEverySymptom, {setting}}};
@@ -45,8 +45,7 @@ std::string rejection_of(const std::string& scenario, const std::string& part, c
 // The file after the variant "mine" has got that value.
 Json file_with(const std::string& patch, const std::string& path, const std::string& value) {
   const std::string text = design("fix-leaves-dead-handler", patch);
-  const Scenario changed =
-      read_scenario(text, {.set = {{path, value}}, .variants = {"mine"}}).scenario.value();
+  const Scenario changed = read_scenario(text, {.set = {{path, value}}, .variants = {"mine"}}).value();
   return Json::parse(repaired_file(text, changed.variants.front(), 1, true, true));
 }
 

@@ -111,7 +111,7 @@ void check_folders(std::initializer_list<const char*> folders, std::uint64_t one
   }
   std::sort(paths.begin(), paths.end());
   for (const std::filesystem::path& path : paths) {
-    const Scenario scenario = read_scenario(file_text(path.string()), {}).scenario.value();
+    const Scenario scenario = read_scenario(file_text(path.string()), {}).value();
     for (const Variant& variant : scenario.variants) {
       CAPTURE(path, variant.name);
       Dice dice(hash_name(scenario.name + variant.name) + faults);

@@ -148,8 +148,7 @@ TEST_CASE("many equal failures share one budget for trying the given advice", "[
 }
 
 TEST_CASE("the searches of a command share one budget for advice", "[slow]") {
-  ScenarioSearch search =
-      search_scenario(read_scenario(shop_scenario(1, 0, "none"), {}).scenario.value(), {}, {});
+  ScenarioSearch search = search_scenario(read_scenario(shop_scenario(1, 0, "none"), {}).value(), {}, {});
   AdviceLedger ledger;
   find_fixes(search, {.advice = &ledger});
   CHECK(search.variants.at(0).fix.has_value());

@@ -33,7 +33,7 @@ std::vector<std::string> design_texts() {
 std::vector<Mutant> all_mutants() {
   std::vector<Mutant> all;
   for (const std::string& text : design_texts()) {
-    const Scenario scenario = read_scenario(text, {}).scenario.value();
+    const Scenario scenario = read_scenario(text, {}).value();
     for (const Variant& variant : scenario.variants) {
       if (variant.search_expects_miss) continue;
       for (Mutant& mutant : mutants_of(variant_to_search(variant, false))) {
@@ -74,7 +74,7 @@ std::vector<Mutant> mutants_that_should(Conclusion conclusion) {
     const auto listed = std::find_if(all.begin(), all.end(),
                                      [&mutant](const Exception& each) { return each.matches(mutant); });
     return (listed == all.end() ? Conclusion::fail : listed->conclusion) != conclusion ||
-           !read_scenario(mutant.scenario, {}).scenario;
+           !read_scenario(mutant.scenario, {});
   });
   return mutants;
 }

@@ -30,10 +30,10 @@ std::string with_links(const std::string& scenario, const std::string& links) {
 
 // A key is a measure, an outcome or "met". Each lost write must also have its explanation.
 void check_run(const std::string& scenario, const Counts& expected) {
-  const ReadResult read = read_scenario(scenario, {});
-  INFO(scenario << (read.problems.empty() ? "" : read.problems.front().message));
-  REQUIRE(read.scenario.has_value());
-  const Variant& variant = read.scenario.value().variants.front();
+  const auto read = read_scenario(scenario, {});
+  INFO(scenario << (read ? "" : read.error().front().message));
+  REQUIRE(read.has_value());
+  const Variant& variant = read.value().variants.front();
   Simulation simulation(variant.board);
   simulation.run({.keep = Keep::trace});
   const RunReport report = report_of(simulation, variant.goals);
@@ -196,7 +196,7 @@ TEST_CASE("malformed outcomes are errors with their place", "[outcomes]") {
   const auto check_error = [](const std::string& outcomes, const std::string& path,
                               const std::string& words) {
     const std::vector<Problem> problems =
-        read_scenario(design("paid-and-cancelled", R"({"outcomes": )" + outcomes + "}"), {}).problems;
+        read_scenario(design("paid-and-cancelled", R"({"outcomes": )" + outcomes + "}"), {}).error_or({});
     INFO(outcomes);
     REQUIRE(problems.size() == 1);
     CHECK(problems.front().path == path);

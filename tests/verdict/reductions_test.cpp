@@ -20,7 +20,7 @@ std::vector<Variant> with_mutants(const std::string& text, const std::string& na
   std::vector<Variant> all{searched(text, name)};
   const std::vector<Mutant> mutants = mutants_of(all.front());
   for (std::size_t at = 0; at < mutants.size(); at += every) {
-    if (read_scenario(mutants[at].scenario, {}).scenario) all.push_back(searched(mutants[at].scenario));
+    if (read_scenario(mutants[at].scenario, {})) all.push_back(searched(mutants[at].scenario));
   }
   return all;
 }

@@ -108,7 +108,7 @@ TEST_CASE("a search prints the notes on its file, except those that its own faul
 
 TEST_CASE("a pass that left out the pairs of faults says so", "[coverage]") {
   const Scenario scenario =
-      read_scenario(shop(R"({"board": {"worker": {"on_giving_up": null}}})"), {}).scenario.value();
+      read_scenario(shop(R"({"board": {"worker": {"on_giving_up": null}}})"), {}).value();
   ScenarioSearch search = search_scenario(scenario, {.most_faults = 2}, {});
   const auto untested = [&] { return joined(own_limits(search.variants.at(0), search).untested, "; "); };
   CHECK_FALSE(says(untested(), "pairs of faults, because"));
@@ -153,7 +153,7 @@ TEST_CASE("every report of a search has its coverage", "[coverage][large]") {
   CHECK(coverage.at("never_reached").at(0).at("place") == "board.worker.on_giving_up");
   CHECK(coverage.at("unchecked_effects") == Json::array({"alarm"}));
   const ScenarioSearch search =
-      search_scenario(read_scenario(shop(kNeverGivesUp), {}).scenario.value(), {.most_faults = 1}, {});
+      search_scenario(read_scenario(shop(kNeverGivesUp), {}).value(), {.most_faults = 1}, {});
   CHECK(says(search_result_html(search, "ackboard search FILE"), kUnreached));
 }
 

@@ -1,6 +1,7 @@
 // --baseline OLD.json: how a run or a search differs from an earlier JSON report.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,14 +14,13 @@ namespace ackboard {
 struct Baseline {
   std::string file;
   Json report;
-  std::string fault;  // why it is none: a sentence; empty: it is one
 };
 
-// Reads a JSON report of any command, if it has the present schema version.
-Baseline read_stored_report(const std::string& file);
+// Reads a JSON report of any command. Fails unless the report has the present schema version.
+std::expected<Baseline, std::string> read_stored_report(const std::string& file);
 
-// `command` is the one that must have written the report.
-Baseline read_baseline(const std::string& file, std::string_view command);
+// Reads a JSON report. Fails unless `command` wrote it.
+std::expected<Baseline, std::string> read_baseline(const std::string& file, std::string_view command);
 
 // Fills in `report.baseline`.
 //

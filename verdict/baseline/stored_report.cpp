@@ -1,5 +1,6 @@
 // Reads the JSON report that serves as a baseline.
 #include <algorithm>
+#include <expected>
 
 #include "io/document/strict_json.hpp"
 #include "io/files/whole_file.hpp"
@@ -47,40 +48,42 @@ bool is_report(const Json& report) {
 
 }  // namespace
 
-Baseline read_stored_report(const std::string& file) {
+std::expected<Baseline, std::string> read_stored_report(const std::string& file) {
   const std::string name = "the baseline " + in_quotes(file);
   const std::optional<std::string> text = read_whole_file(file);
-  if (!text) return {file, {}, name + " cannot be read"};
+  if (!text) return std::unexpected(name + " cannot be read");
   const std::string decoded = as_utf8(*text);
-  if (const std::optional<Problem> problem = encoding_problem(decoded, file))
-    return {file, {}, name + ", " + place_text(problem->place) + ": " + problem->message};
-  Baseline baseline{file, {}, {}};
+  if (const auto checked = check_encoding(decoded, file); !checked)
+    return std::unexpected(name + ", " + place_text(checked.error().place) + ": " + checked.error().message);
+  Baseline baseline{file, {}};
   baseline.report = parsed_json(strict_json(decoded), true);
   const Json& report = baseline.report;
-  if (!has_text(report, "engine")) {
-    baseline.fault = name + " is not a JSON report of Ackboard";
-  } else if (report.value("schema_version", Json()) != kSchemaVersion) {
-    baseline.fault =
-        name + " has a different schema version, from " + printable(report["engine"].get<std::string>());
+  if (!has_text(report, "engine")) return std::unexpected(name + " is not a JSON report of Ackboard");
+  if (report.value("schema_version", Json()) != kSchemaVersion) {
+    return std::unexpected(name + " has a different schema version, from " +
+                           printable(report["engine"].get<std::string>()));
   }
   return baseline;
 }
 
-Baseline read_baseline(const std::string& file, std::string_view command) {
-  Baseline baseline = read_stored_report(file);
-  const Json& report = baseline.report;
-  const std::string wanted = "`ackboard " + std::string(command) + "`";
-  if (!baseline.fault.empty()) {
+std::expected<Baseline, std::string> read_baseline(const std::string& file, std::string_view command) {
+  auto baseline = read_stored_report(file);
+  if (!baseline) {
     // An error of encoding is a whole sentence, which has its own remedy.
-    if (!baseline.fault.ends_with('.')) baseline.fault += "; write one with --report json=FILE";
-  } else if (!is_report(report)) {
-    baseline.fault =
-        in_quotes(file) + " is not a JSON report of " + wanted + "; write one with --report json=FILE";
-  } else if (const std::string writer = has_text(report, "command") ? report["command"].get<std::string>()
-                                                                    : std::string(kRunCommand);
-             writer != command) {
-    baseline.fault = in_quotes(file) + " is a report of `ackboard " + printable(writer) + "`; " + wanted +
-                     " needs a baseline of its own, which it writes with --report json=FILE";
+    if (!baseline.error().ends_with('.')) baseline.error() += "; write one with --report json=FILE";
+    return baseline;
+  }
+  const Json& report = baseline->report;
+  const std::string wanted = "`ackboard " + std::string(command) + "`";
+  if (!is_report(report)) {
+    return std::unexpected(in_quotes(file) + " is not a JSON report of " + wanted +
+                           "; write one with --report json=FILE");
+  }
+  const std::string writer =
+      has_text(report, "command") ? report["command"].get<std::string>() : std::string(kRunCommand);
+  if (writer != command) {
+    return std::unexpected(in_quotes(file) + " is a report of `ackboard " + printable(writer) + "`; " +
+                           wanted + " needs a baseline of its own, which it writes with --report json=FILE");
   }
   return baseline;
 }

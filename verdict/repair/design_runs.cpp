@@ -96,17 +96,16 @@ std::optional<TriedDesign> DesignRuns::read(const Node& document, const std::vec
   Variant variant = original_;
   variant.document = document;
   if (!changes.empty()) {
-    ReadResult result = read_scenario(document_text(variant_file(variant, "repair", "", 1)), {});
-    if (!result.scenario) return std::nullopt;
+    auto result = read_scenario(document_text(variant_file(variant, "repair", "", 1)), {});
+    if (!result) return std::nullopt;
     for (const Remedy& change : changes) {
       for (const ParamSetting& setting : change.settings) {
         const std::string path = "board." + change.part + "." + setting.name;
         const auto is_noted = [&path](const Problem& note) { return note.path == path; };
-        if (std::any_of(result.scenario->notes.begin(), result.scenario->notes.end(), is_noted))
-          return std::nullopt;
+        if (std::ranges::any_of(result->notes, is_noted)) return std::nullopt;
       }
     }
-    variant.board = std::move(result.scenario->variants.front().board);
+    variant.board = std::move(result->variants.front().board);
     if (is_newly_rejected(original_, variant)) return std::nullopt;
     const std::vector<std::string_view> before = effect_names(original_.board),
                                         after = effect_names(variant.board);

@@ -54,9 +54,9 @@ std::vector<CostChange> cost_changes(const Variant& before, const Variant& after
 // Traffic from --set only serves the search. Returns the variant with the traffic of the file, or nothing if
 // it has that already, or needs the other.
 std::optional<Variant> with_traffic_of_file(const std::string& text, Variant variant) {
-  const ReadResult read = read_scenario(text, {.variants = {variant.name}});
-  if (!read.scenario || has_open_values(read.scenario->variants.front())) return std::nullopt;
-  const Variant& filed = read.scenario->variants.front();
+  const auto read = read_scenario(text, {.variants = {variant.name}});
+  if (!read || has_open_values(read->variants.front())) return std::nullopt;
+  const Variant& filed = read->variants.front();
   bool differs = false;
   for (const Part& part : filed.board.parts) {
     Node* users = variant.document.find("board")->find(part.drafted);

@@ -1,6 +1,7 @@
 #include "verdict/search/scenario_search.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <mutex>
 #include <tuple>
 
@@ -120,15 +121,15 @@ void take_part(SearchParts& parts, std::size_t variant, const Board& board, Sear
   options.reached = parts.reached[variant].get();
 }
 
-Parsed<const FaultKind*> parse_fault_kind(const std::string& name) {
+std::expected<const FaultKind*, std::string> parse_fault_kind(const std::string& name) {
   const FaultKind* kind = find_fault_kind(lower_case(name));
-  if (kind != nullptr && kind->can_hit != nullptr) return {kind, {}};
+  if (kind != nullptr && kind->can_hit != nullptr) return kind;
   const std::vector<std::string_view> names = names_of(searched_fault_kinds());
   std::string sentence =
       "\"" + name + "\" is not a fault kind that can be searched; expected " + choice_text(names);
   const std::string nearest = nearest_name(name, names);
   if (kind == nullptr && !nearest.empty()) sentence += " (did you mean \"" + nearest + "\"?)";
-  return {std::nullopt, std::move(sentence)};
+  return std::unexpected(std::move(sentence));
 }
 
 bool has_written_goal(const Variant& variant) {
@@ -184,14 +185,14 @@ std::vector<Problem> problems_of_plan(const std::vector<VariantSearch>& variants
 
 }  // namespace
 
-Parsed<FaultKinds> parse_fault_kinds(std::string_view names) {
+std::expected<FaultKinds, std::string> parse_fault_kinds(std::string_view names) {
   FaultKinds kinds;
   for (;;) {
     const std::size_t comma = names.find(',');
-    Parsed<const FaultKind*> kind = parse_fault_kind(std::string(names.substr(0, comma)));
-    if (!kind) return {std::nullopt, std::move(kind.sentence)};
-    if (std::find(kinds.begin(), kinds.end(), *kind.value) == kinds.end()) kinds.push_back(*kind.value);
-    if (comma == std::string_view::npos) return {std::move(kinds), {}};
+    auto kind = parse_fault_kind(std::string(names.substr(0, comma)));
+    if (!kind) return std::unexpected(std::move(kind.error()));
+    if (!std::ranges::contains(kinds, *kind)) kinds.push_back(*kind);
+    if (comma == std::string_view::npos) return kinds;
     names.remove_prefix(comma + 1);
   }
 }

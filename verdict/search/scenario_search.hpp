@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <memory>
 #include <optional>
 #include <string>
@@ -24,7 +25,7 @@ namespace ackboard {
 
 using FaultKinds = std::vector<const FaultKind*>;
 // "lose,crash".
-Parsed<FaultKinds> parse_fault_kinds(std::string_view names);
+std::expected<FaultKinds, std::string> parse_fault_kinds(std::string_view names);
 inline constexpr std::string_view kUsualTogether = "lose,crash";
 
 struct SearchParts;
@@ -33,7 +34,7 @@ struct SearchParts;
 struct SearchPolicy {
   std::uint32_t most_faults = 2;
   FaultKinds kinds{searched_fault_kinds().begin(), searched_fault_kinds().end()};
-  FaultKinds kinds_together = *parse_fault_kinds(kUsualTogether).value;  // empty: all of `kinds`
+  FaultKinds kinds_together = *parse_fault_kinds(kUsualTogether);  // empty: all of `kinds`
   std::optional<Duration> budget{};               // only for messages: Context::spent keeps the time
   std::optional<std::uint64_t> most_schedules{};  // in all variants together
   std::optional<Duration> restart_after{};        // overrides the outage that each variant assumes

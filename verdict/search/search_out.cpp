@@ -1,6 +1,7 @@
 #include "verdict/search/search_out.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <filesystem>
 #include <stdexcept>
 #include <string_view>
@@ -53,10 +54,10 @@ std::string text_of(const Shrunk& shrunk, const BrokenGoal& broken, const Scenar
 
 // A counterexample that shows nothing would be worse than none.
 void check_counterexample(const std::string& text, const BrokenGoal& broken) {
-  const ReadResult read = read_scenario(text, {});
-  if (!read.scenario) throw std::logic_error("the counterexample cannot be read back:\n" + text);
-  const Variant& variant = read.scenario->variants.front();
-  const RunReport report = run_and_judge(variant.board, read.scenario->seed, variant.goals);
+  const auto read = read_scenario(text, {});
+  if (!read) throw std::logic_error("the counterexample cannot be read back:\n" + text);
+  const Variant& variant = read->variants.front();
+  const RunReport report = run_and_judge(variant.board, read->seed, variant.goals);
   const std::string_view measure = broken.goal ? broken.goal->measure->name : "settled";
   const bool misses = std::any_of(report.goals.begin(), report.goals.end(), [&](const GoalResult& result) {
     return result.goal.measure->name == measure && !result.met;
@@ -79,15 +80,16 @@ const VariantSearch* first_failed_variant(const ScenarioSearch& search) {
 
 }  // namespace
 
-std::string refusal_to_write(const std::string& file, const std::string& scenario) {
-  if (file.empty()) return "needs a file name.";
+std::expected<void, std::string> check_counterexample_file(const std::string& file,
+                                                           const std::string& scenario) {
+  if (file.empty()) return std::unexpected("needs a file name.");
   if (file == "-" || file == "/dev/stdout")
-    return "needs a file name, because the result goes to standard output.";
+    return std::unexpected("needs a file name, because the result goes to standard output.");
   // By its text it is known whatever way it came: by another name, by a link, through standard input.
   std::error_code none_there;
   if (std::filesystem::file_size(file, none_there) == scenario.size() && read_whole_file(file) == scenario)
-    return "would overwrite the scenario; give the counterexample another name.";
-  return why_unwritable(file, FileKind::counterexample);
+    return std::unexpected("would overwrite the scenario; give the counterexample another name.");
+  return check_writable(file, FileKind::counterexample);
 }
 
 bool write_counterexample(const std::string& file, ScenarioSearch& search, const Context& context) {
@@ -102,8 +104,8 @@ bool write_counterexample(const std::string& file, ScenarioSearch& search, const
   const Shrunk shrunk = shrink(*broken.variant, options, broken.found, most_work(*of));
   const std::string text = text_of(shrunk, broken, search);
   check_counterexample(text, broken);
-  if (const std::string fault = write_whole_file(file, text, FileKind::counterexample); !fault.empty()) {
-    search.not_written = printable(fault);
+  if (const auto written = write_whole_file(file, text, FileKind::counterexample); !written) {
+    search.not_written = printable(written.error());
     return false;
   }
   search.written = {file,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,6 +20,6 @@ struct SweepAxis {
 
 // Reads "PATH=VALUES". The values are separated by commas. Each is a single value or a range: "1..8",
 // "5s..30s:5s" with a step, or "1..64:x2" with a factor.
-Parsed<SweepAxis> parse_axis(std::string_view text);
+std::expected<SweepAxis, std::string> parse_axis(std::string_view text);
 
 }  // namespace ackboard

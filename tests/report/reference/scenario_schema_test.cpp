@@ -151,7 +151,7 @@ TEST_CASE("what the reader takes, the schema takes", "[large]") {
       for (const nlohmann::json& value : values) {
         nlohmann::json changed = document;
         changed[places[place]] = value;
-        if (!read_scenario_or_level(changed.dump(), {}).scenario) continue;
+        if (!read_scenario_or_level(changed.dump(), {})) continue;
         ++taken;
         CAPTURE(name, places[place].to_string(), value.dump());
         CHECK(schema().faults_of(changed).empty());

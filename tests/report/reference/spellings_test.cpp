@@ -37,8 +37,8 @@ struct AmountRow {
 // Checks the value, and that the reader and the schema both accept the text in a scenario.
 void check_amount(Quantity quantity, const std::string& text, const std::string& standard) {
   CAPTURE(text, standard);
-  REQUIRE(parse_amount(quantity, standard).value.has_value());
-  CHECK(parse_amount(quantity, text).value == parse_amount(quantity, standard).value);
+  REQUIRE(parse_amount(quantity, standard).has_value());
+  CHECK(parse_amount(quantity, text) == parse_amount(quantity, standard).value());
   const nlohmann::json scenario =
       quantity == Quantity::duration ? scenario_with("/goals/completion_time", "Under " + text)
       : quantity == Quantity::money  ? scenario_with("/goals/monthly_cost", "<= " + text)
@@ -81,7 +81,7 @@ TEST_CASE("every spelling in the table of units is read as its own unit") {
 
 TEST_CASE("an ambiguous amount is an error that names the cause and the spelling to use") {
   const auto error = [](Quantity quantity, const char* text) {
-    return parse_amount(quantity, text).sentence;
+    return parse_amount(quantity, text).error_or({}).sentence;
   };
   CHECK(contains(error(Quantity::duration, "1,500 s"), "Write \"1500 s\" or \"1.500 s\""));
   CHECK(contains(error(Quantity::duration, "1 500 s"), "thousands separator; write \"1500 s\""));

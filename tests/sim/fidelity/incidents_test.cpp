@@ -377,12 +377,12 @@ TEST_CASE("each variant of an incident misses its goals exactly if it is there t
   std::size_t files = 0;
   for (const auto& entry : std::filesystem::directory_iterator(ACKBOARD_SOURCE_DIR "/scenarios/incidents")) {
     const std::string path = "scenarios/incidents/" + entry.path().filename().string();
-    const ReadResult result = read_scenario(text_of_file(path), {});
+    const auto result = read_scenario(text_of_file(path), {});
     INFO(path);
-    REQUIRE(result.scenario.has_value());
-    for (const Variant& variant : result.scenario->variants) {
+    REQUIRE(result.has_value());
+    for (const Variant& variant : result->variants) {
       INFO(variant.name);
-      CHECK(run_and_judge(variant.board, result.scenario->seed, variant.goals).met != variant.expect_miss);
+      CHECK(run_and_judge(variant.board, result->seed, variant.goals).met != variant.expect_miss);
     }
     ++files;
   }

@@ -237,10 +237,10 @@ json run_clients(const json& steps, json broker) {
   }
   const json scenario{{"version", 1},   {"name", "clients"}, {"board", board},
                       {"links", links}, {"faults", faults},  {"until", "60 s"}};
-  const ReadResult read = read_scenario(scenario.dump(), {});
-  for (const Problem& problem : read.problems) UNSCOPED_INFO(problem.message);
-  REQUIRE(read.scenario.has_value());
-  Board own = read.scenario->variants.front().board;
+  const auto read = read_scenario(scenario.dump(), {});
+  for (const Problem& problem : read.error_or({})) UNSCOPED_INFO(problem.message);
+  REQUIRE(read.has_value());
+  Board own = read->variants.front().board;
   for (Part& part : own.parts) {
     if (part.role == Role::consumer) part.kind = &client_kind();
   }

@@ -186,9 +186,9 @@ void compare_on_board(std::uint64_t number, std::uint64_t most_singles, Coverage
   INFO("board " << number << ": " << text);
   ++coverage.boards;
   // The reader rejects some combinations of parameters.
-  const ReadResult read = read_scenario(text, {});
-  if (!read.scenario) return;
-  const Variant& variant = read.scenario->variants.front();
+  const auto read = read_scenario(text, {});
+  if (!read) return;
+  const Variant& variant = read->variants.front();
   SearchOptions options = options_for(variant, usual_search(2));
   if (JobCycle::of(variant.board, variant.goals,
                    RunJudge(variant.board, variant.goals, options).run_options()) == nullptr)

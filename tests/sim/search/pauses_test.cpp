@@ -42,9 +42,9 @@ std::string outcome(const Run& run) {
 }
 
 std::string error_of(const std::string& fault) {
-  const ReadResult read = read_scenario(patched(kTwoReplicas, R"({"faults": [)" + fault + "]}"), {});
-  REQUIRE(read.problems.size() == 1);
-  return read.problems.front().message;
+  const auto read = read_scenario(patched(kTwoReplicas, R"({"faults": [)" + fault + "]}"), {});
+  REQUIRE(read.error_or({}).size() == 1);
+  return read.error().front().message;
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ BoardDraft tiny_draft(std::uint64_t number, std::int64_t jobs, bool keeps_faults
       spec.set(part.params, value);
     }
   }
-  if (!keeps_faults || !make_board(draft).board) draft.faults.clear();
+  if (!keeps_faults || !make_board(draft)) draft.faults.clear();
   return draft;
 }
 

@@ -55,10 +55,10 @@ Searched searched(const std::string& goal, Settings settings, std::uint32_t faul
                   const std::vector<std::string>& kinds) {
   settings.emplace_back("goals", "{\"" + goal + "\": \"none\"}");
   settings.emplace_back("faults", "[]");
-  const ReadResult read = read_scenario(text_of_file("scenarios/mini-board.json"),
-                                        {.set = std::move(settings), .variants = {"id-check"}});
-  REQUIRE(read.scenario);
-  Searched one{read.scenario->variants.front(), {}, {}};
+  const auto read = read_scenario(text_of_file("scenarios/mini-board.json"),
+                                  {.set = std::move(settings), .variants = {"id-check"}});
+  REQUIRE(read);
+  Searched one{read->variants.front(), {}, {}};
   one.options.most_faults = faults;
   for (const std::string& kind : kinds) one.options.kinds.push_back(find_fault_kind(kind));
   one.result = search(one.variant.board, one.variant.goals, one.options);
