@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <expected>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -21,12 +22,13 @@
 namespace ackboard {
 namespace {
 
-// What a stream of C++ does not tell of standard input: that it is closed, or that reading it failed (it is a
-// directory).
-std::string fault_of_standard_input(const std::istream& stream) {
+// Fails if standard input is closed, or if reading it failed (it is a directory). A C++ stream reports
+// neither.
+std::expected<void, std::string> check_standard_input(const std::istream& stream) {
   if (&stream != &std::cin) return {};
-  if (fcntl(STDIN_FILENO, F_GETFD) == -1) return "it is closed";
-  return std::ferror(stdin) != 0 ? std::strerror(errno) : std::string();
+  if (fcntl(STDIN_FILENO, F_GETFD) == -1) return std::unexpected("it is closed");
+  if (std::ferror(stdin) != 0) return std::unexpected(std::strerror(errno));
+  return {};
 }
 
 void read_stream(std::istream& stream, Input& input) {
@@ -66,8 +68,8 @@ Input read_bytes(const std::string& file, Console& console) {
   if (file == "-") {
     Input input{"standard input", {}, {}};
     read_stream(console.in, input);
-    if (std::string fault = fault_of_standard_input(console.in); !fault.empty()) {
-      return {input.name, {}, std::move(fault)};
+    if (auto checked = check_standard_input(console.in); !checked) {
+      return {input.name, {}, std::move(checked.error())};
     }
     return input;
   }

@@ -50,12 +50,13 @@ void note_unused(const std::string& text, const Level& level, Console& console) 
                 << " ignored; the level sets its own\n";
 }
 
-ReadAnswerInput read_answer_file(const std::string& file, const std::string& level, Console& console) {
-  if (std::optional<InputError> error = error_of_level(level)) return {.error = std::move(*error)};
+std::expected<AnswerInput, InputError> read_answer_file(const std::string& file, const std::string& level,
+                                                        Console& console) {
+  if (auto checked = check_level_name(level); !checked) return std::unexpected(std::move(checked.error()));
   const Input read = read_input(file, console);
-  if (!read.text) return {.error = {{unreadable(read)}, file, read.name}};
-  ReadAnswerInput answer = read_answer_text(file, read.name, *read.text, level);
-  if (answer.input) note_unused(*read.text, answer.input->level, console);
+  if (!read.text) return std::unexpected(InputError{{unreadable(read)}, file, read.name});
+  auto answer = read_answer_text(file, read.name, *read.text, level);
+  if (answer) note_unused(*read.text, answer->level, console);
   return answer;
 }
 
@@ -106,12 +107,13 @@ std::vector<NamedAnswer> read_code_list(const std::string& text, const std::stri
     for (const std::string& code : codes)
       answers.push_back({line.empty() ? place : line, read_answer_code(code, level)});
     if (codes.empty() && !line.empty() && !(answers.empty() && is_header_of_list(line)))
-      answers.push_back({place, {.error = argument_error("there is no code in " + in_quotes(line))}});
+      answers.push_back({place, std::unexpected(argument_error("there is no code in " + in_quotes(line)))});
   }
   return answers;
 }
 
-ReadAnswerInput read_file_or_code(const std::string& board, const std::string& level, Console& console) {
+std::expected<AnswerInput, InputError> read_file_or_code(const std::string& board, const std::string& level,
+                                                         Console& console) {
   std::error_code error;
   const bool is_file = board == "-" || std::filesystem::exists(board, error) ||
                        (error == std::errc::permission_denied && !looks_like_code(trimmed(board)));
@@ -120,9 +122,10 @@ ReadAnswerInput read_file_or_code(const std::string& board, const std::string& l
 
 std::optional<AnswerInput> read_answer_input(const std::string& board, const std::string& level,
                                              Format format, Console& console) {
-  ReadAnswerInput read = read_file_or_code(board, level, console);
-  if (!read.input) report_error(read.error, format, console);
-  return std::move(read.input);
+  auto read = read_file_or_code(board, level, console);
+  if (read) return std::move(*read);
+  report_error(read.error(), format, console);
+  return std::nullopt;
 }
 
 }  // namespace ackboard

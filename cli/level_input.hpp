@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,11 +25,12 @@ std::optional<AnswerInput> read_answer_input(const std::string& board, const std
                                              Format format, Console& console);
 
 // Like read_answer_input(), but it returns an error instead of reporting it.
-ReadAnswerInput read_file_or_code(const std::string& board, const std::string& level, Console& console);
+std::expected<AnswerInput, InputError> read_file_or_code(const std::string& board, const std::string& level,
+                                                         Console& console);
 
 struct NamedAnswer {
   std::string name;
-  ReadAnswerInput read;
+  std::expected<AnswerInput, InputError> read;
 };
 
 // Each line has a code or a link with one, and optionally a name. A header, empty lines and lines that begin

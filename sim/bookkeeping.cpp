@@ -1,6 +1,7 @@
 // The books of a run must balance: what was counted as it went must be what the rows add up to, and every
 // job, message and delivery must be in exactly one place. Checked at the end of every run, in release builds
 // too, because a wrong count is worse than none.
+#include <expected>
 #include <string>
 
 #include "sim/stores/database.hpp"
@@ -14,15 +15,15 @@ class Books {
   void must_equal(std::uint64_t counted, std::uint64_t summed, const char* what) {
     if (counted != summed) note(counted, summed, what);
   }
-  std::string take() { return std::move(fault_); }
+  std::expected<void, std::string> take() { return std::move(result_); }
 
  private:
   void note(std::uint64_t counted, std::uint64_t summed, const char* what) {
-    if (!fault_.empty()) return;
-    fault_ = std::string(what) + ": counted " + std::to_string(counted) + ", the rows add up to " +
-             std::to_string(summed);
+    if (!result_) return;
+    result_ = std::unexpected(std::string(what) + ": counted " + std::to_string(counted) +
+                              ", the rows add up to " + std::to_string(summed));
   }
-  std::string fault_;
+  std::expected<void, std::string> result_;
 };
 
 void check_messages(const State& state, MessageSums sums, Books& books) {
@@ -90,8 +91,8 @@ void check_attempts(const State& state, const Tally& tally, Books& books) {
 
 }  // namespace
 
-std::string Simulation::check_books() const {
-  if (state_.failed_check != nullptr) return state_.failed_check;
+std::expected<void, std::string> Simulation::check_books() const {
+  if (state_.failed_check != nullptr) return std::unexpected(state_.failed_check);
   Books books;
   check_messages(state_, finished_.messages, books);
   check_deliveries(state_, tally_, books);

@@ -1,6 +1,7 @@
 #include "sim/handler.hpp"
 
 #include <algorithm>
+#include <expected>
 
 #include "sim/stores/store_kind.hpp"
 
@@ -58,28 +59,31 @@ bool differs_from_leader(const std::vector<HandlerStep>& steps, const HandlerSte
   });
 }
 
-// Checks the options for conditions, undos and totals. Returns null if they fit together.
-const char* why_meaningless(std::span<const HandlerStep> earlier, const HandlerStep& step,
-                            bool is_in_transaction) {
+// Fails if the step's options for conditions, undos and totals do not fit together.
+std::expected<void, const char*> check_step_options(std::span<const HandlerStep> earlier,
+                                                    const HandlerStep& step, bool is_in_transaction) {
   const bool has_read = std::any_of(earlier.begin(), earlier.end(), [](const HandlerStep& each) {
     return each.kind->role == StepRole::reads;
   });
-  if (step.kind->sets_status && step.name.empty()) return R"({1} needs "becomes", the status that it writes)";
+  if (step.kind->sets_status && step.name.empty())
+    return std::unexpected(R"({1} needs "becomes", the status that it writes)");
   if (!step.if_true.empty() && step.if_true == step.unless)
-    return R"({1} has the same "if" and "unless", so it never runs)";
+    return std::unexpected(R"({1} has the same "if" and "unless", so it never runs)");
   if (!step.undoes.empty() && !step.name.empty())
-    return R"({1} has both "undoes" and "name"; an undo applies no effect of its own, so remove "name")";
+    return std::unexpected(
+        R"({1} has both "undoes" and "name"; an undo applies no effect of its own, so remove "name")");
   if (!step.undoes.empty() && step.only_if_newer)
-    return R"({1} has both "undoes" and "only_if"; an undo writes no version)";
+    return std::unexpected(R"({1} has both "undoes" and "only_if"; an undo writes no version)");
   if (!step.undoes.empty() && step.undoes == step.unless)
-    return "{1} runs only when there is nothing to undo; use \"if\"";
+    return std::unexpected("{1} runs only when there is nothing to undo; use \"if\"");
   if (step.adds_to_read && step.kind->role == StepRole::calls)
-    return "{1} has `add_to_read`, but only an `effect` has a total";
+    return std::unexpected("{1} has `add_to_read`, but only an `effect` has a total");
   if (!has_read && (step.if_true == kEnough || step.unless == kEnough))
-    return "{1} tests `enough`, which needs a `read` step before it";
+    return std::unexpected("{1} tests `enough`, which needs a `read` step before it");
   if (!is_in_transaction && (step.locks || step.kind->role == StepRole::stores_offset))
-    return "{1} locks a row, which only a transaction can hold; put it between `begin` and `commit`";
-  return nullptr;
+    return std::unexpected(
+        "{1} locks a row, which only a transaction can hold; put it between `begin` and `commit`");
+  return {};
 }
 
 }  // namespace
@@ -145,8 +149,9 @@ std::vector<HandlerFault> check_handler(const Handler& handler) {
       faults.push_back({at, "{1} has \"only_if\", which needs \"does\": \"set\""});
     if (steps[at].if_missing && steps[at].required.empty())
       faults.push_back({at, "{1} has \"if_missing\", but no \"requires\" names an effect"});
-    if (const char* why = why_meaningless(std::span(steps).first(at), steps[at], begun_at.has_value()))
-      faults.push_back({at, why});
+    if (const auto checked = check_step_options(std::span(steps).first(at), steps[at], begun_at.has_value());
+        !checked)
+      faults.push_back({at, checked.error()});
     if (kind.role == StepRole::opens) {
       if (begun_at) faults.push_back({at, "{1} begins a transaction inside a transaction"});
       begun_at = at;

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <span>
 #include <string>
@@ -127,8 +128,8 @@ class Simulation {
   // One more draw, indexed by the numbers of events and of draws made.
   [[nodiscard]] std::uint64_t unseed() const;
   [[nodiscard]] std::uint64_t seed_of_run() const { return seed_; }
-  // Empty if the books balance, else a sentence for the developers. See bookkeeping.cpp.
-  [[nodiscard]] std::string check_books() const;
+  // Fails with a sentence for the developers if an invariant of the engine is violated. See bookkeeping.cpp.
+  [[nodiscard]] std::expected<void, std::string> check_books() const;
 
   struct Snapshot {
     State state;

@@ -37,7 +37,7 @@ const Tally& Simulation::finish() {
   count_deliveries();
   if (state_.counters.held == 0 && nothing_comes() && !is_any_in_outbox())
     tally_.drained_at = state_.counters.last_settled;
-  tally_.fault = check_books();
+  tally_.fault = check_books().error_or("");
   return tally_;
 }
 

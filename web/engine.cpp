@@ -189,11 +189,12 @@ Json judge(const char* scenario, Options& options) {
   options.take("level", "a name", name);
   options.take("code", "the code of a board", code);
   options.end();
-  if (const auto error = code == "-" ? error_of_level(name) : std::nullopt) return error_json(*error);
-  const ReadAnswerInput read =
-      code == "-" ? read_answer_text("-", "-", as_utf8(scenario), name) : read_answer_code(code, name);
-  if (!read.input) return error_json(read.error);
-  AnswerResult result = start_grading(read.input->level, read.input->answer, {});
+  if (code == "-") {
+    if (const auto checked = check_level_name(name); !checked) return error_json(checked.error());
+  }
+  const auto read = code == "-" ? read_answer_text("-", "-", as_utf8(scenario), name) : read_answer_code(code, name);
+  if (!read) return error_json(read.error());
+  AnswerResult result = start_grading(read->level, read->answer, {});
   finish_grading(result, {});
   return answer_json(result);
 }

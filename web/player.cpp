@@ -127,7 +127,7 @@ void replace_file_dialogs(Player& player) {
   } else if (player.overlay == Overlay::save_file) {
     player.overlay = Overlay::none;
     const std::string file = player.session.name() + ".json";
-    if (const std::string fault = player.session.save(file); !fault.empty()) player.tell(fault, true);
+    if (const auto saved = player.session.save(file); !saved) player.tell(saved.error(), true);
   }
 }
 
@@ -270,10 +270,9 @@ EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, c
     options[std::string(line.substr(0, sign))] = line.substr(sign + 1);
     rest.remove_prefix(std::min(line.size() + 1, rest.size()));
   }
-  const ReadCommandLine read = read_options(options);
-  const std::string fault = read.fault.empty() ? player.start(read.line) : read.fault;
+  const auto started = read_options(options).and_then([&](const CommandLine& line) { return player.start(line); });
   if (!player.session.is_open()) player.open("");
-  if (!fault.empty()) player.tell(fault, true);
+  if (!started) player.tell(started.error(), true);
   return 1;
 }
 

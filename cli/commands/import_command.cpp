@@ -171,12 +171,12 @@ class ImportRun {
   }
 
   void read_folder() {
-    ProjectFolder found = scan_project_folder(result_.folder = arguments_.file);
-    if (!found.error.empty()) refuse_import(in_quotes(result_.folder) + " cannot be read: " + found.error);
-    result_.sources = std::move(found.sources);
-    result_.unread = std::move(found.unread);
+    auto found = scan_project_folder(result_.folder = arguments_.file);
+    if (!found) refuse_import(in_quotes(result_.folder) + " cannot be read: " + found.error());
+    result_.sources = std::move(found->sources);
+    result_.unread = std::move(found->unread);
     std::set<std::string> declared;
-    for (const std::string& file : found.files) {
+    for (const std::string& file : found->files) {
       const Input input = read_input(file, console_);
       try {
         if (!input.text) throw InputError{unreadable(input)};

@@ -163,11 +163,10 @@ ExitStatus check_boards(const LevelsCheckArguments& arguments, Console& console)
   std::vector<GradeRow> rows;
   std::map<BoardIdentity, std::size_t> graded;  // its first row
   for (const auto& [name, read] : answers) {
-    if (!read.input) {
-      rows.push_back({name, ExitStatus::bad_input, read.error.problems.front().message});
-    } else if (const auto [first, is_new] = graded.try_emplace(identity_of(*read.input), rows.size());
-               is_new) {
-      AnswerResult result = start_grading(read.input->level, read.input->answer, context);
+    if (!read) {
+      rows.push_back({name, ExitStatus::bad_input, read.error().problems.front().message});
+    } else if (const auto [first, is_new] = graded.try_emplace(identity_of(*read), rows.size()); is_new) {
+      AnswerResult result = start_grading(read->level, read->answer, context);
       search_with_progress(result.search, context, console,
                            [&result](const Context& shown) { finish_grading(result, shown); });
       if (result.is_interrupted) break;

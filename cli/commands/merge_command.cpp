@@ -36,8 +36,9 @@ ExitStatus merge_sweep(const MergeArguments& arguments, Console& console) {
   SweepArguments sweep{.format = arguments.format, .reports = arguments.reports, .threads = all_processors()};
   for (const std::string& file : arguments.files) {
     const std::optional<std::string> text = read_whole_file(file);
-    const std::string problem = text ? read_sweep_shard(*text, sweep.plan, sweep.known) : "cannot be read";
-    if (!problem.empty()) return refuse(in_quotes(file) + " " + problem);
+    if (!text) return refuse(in_quotes(file) + " cannot be read");
+    if (const auto read = read_sweep_shard(*text, sweep.plan, sweep.known); !read)
+      return refuse(in_quotes(file) + " " + read.error());
   }
   const auto missing = std::count(sweep.known.begin(), sweep.known.end(), std::nullopt);
   if (missing > 0)
@@ -54,9 +55,8 @@ ExitStatus merge_parts(const MergeArguments& arguments, Console& console) {
   for (const std::string& file : arguments.files) {
     const std::optional<std::string> text = read_whole_file(file);
     if (!text) return report_bad_input(in_quotes(file) + " cannot be read", "", arguments.format, console);
-    read_part_file(*text, parts);
-    if (!parts.fault.empty())
-      return report_bad_input(in_quotes(file) + " " + parts.fault, "", arguments.format, console);
+    if (const auto read = read_part_file(*text, parts); !read)
+      return report_bad_input(in_quotes(file) + " " + read.error(), "", arguments.format, console);
   }
   const std::size_t there = parts.there.size(), wanted = parts.wanted;
   if (there < wanted) {

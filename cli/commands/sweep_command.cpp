@@ -129,7 +129,7 @@ ExitStatus sweep_and_report(const SweepArguments& arguments, Console& console) {
   if (const auto errors = why_reports_are_unwritable(arguments.reports); !errors.empty())
     return worse(refuse(errors.front()), status_of_unwritable(arguments.reports));
   const Sweep sweep(arguments.plan, scenario_of_text);
-  if (sweep.error()) return report_error(*sweep.error(), arguments.format, console);
+  if (!sweep.validity()) return report_error(sweep.validity().error(), arguments.format, console);
   SweepRows rows = arguments.known;
   if (!run_rows(sweep, rows, arguments, console)) {
     console.error << "ackboard: the sweep was interrupted, so it has no result\n";

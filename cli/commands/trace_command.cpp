@@ -1,6 +1,8 @@
 // ackboard trace exports the events of one variant, and ackboard compare shows where those of two begin to
 // differ.
 #include <algorithm>
+#include <expected>
+#include <format>
 #include <memory>
 #include <ostream>
 #include <set>
@@ -23,11 +25,12 @@
 namespace ackboard {
 namespace {
 
-// Returns the error message for a board with too many jobs to trace, or an empty text.
-std::string trace_limit_error(const Board& board) {
+// Fails if the board has too many jobs to trace.
+std::expected<void, std::string> check_trace_limit(const Board& board) {
   if (board.jobs <= kMostShownJobs) return {};
-  return "this board has " + rounded_text(Quantity::count, board.jobs) + " jobs, but a trace is limited to " +
-         rounded_text(Quantity::count, kMostShownJobs) + "; lower \"jobs\" with --set";
+  return std::unexpected(
+      std::format("this board has {} jobs, but a trace is limited to {}; lower \"jobs\" with --set",
+                  rounded_text(Quantity::count, board.jobs), rounded_text(Quantity::count, kMostShownJobs)));
 }
 
 struct TraceArguments {
@@ -50,7 +53,7 @@ ExitStatus write_trace(const TraceArguments& arguments, Console& console) {
   const ScenarioFile file = read_scenario_file(arguments.file, arguments.read, console);
   if (!file.scenario) return report_problems(file, file.problems, Format::text, console);
   const Variant& variant = file.scenario->variants.front();
-  if (const std::string error = trace_limit_error(variant.board); !error.empty()) return refuse(error);
+  if (const auto checked = check_trace_limit(variant.board); !checked) return refuse(checked.error());
   if (arguments.job > variant.board.jobs)
     return refuse("there is no job " + std::to_string(arguments.job) + "; this board has jobs 1 to " +
                   std::to_string(variant.board.jobs));
@@ -225,8 +228,8 @@ ExitStatus compare_variants(const CompareArguments& arguments, Console& console)
     return report_bad_input("compare needs exactly two variants; give --variant twice", "", Format::text,
                             console);
   for (std::size_t at = 0; at < 2; ++at) {
-    if (const std::string error = trace_limit_error(variants[at].board); !error.empty())
-      return report_bad_input(error, "", Format::text, console);
+    if (const auto checked = check_trace_limit(variants[at].board); !checked)
+      return report_bad_input(checked.error(), "", Format::text, console);
   }
   const ComparedRun left(variants[0], file.scenario->seed), right(variants[1], file.scenario->seed);
   const std::size_t columns = console.out_style.columns;

@@ -8,6 +8,7 @@
 #include <imgui.h>
 #include <png.h>
 
+#include <expected>
 #include <vector>
 
 #include "gui/logic/texts.hpp"
@@ -109,10 +110,12 @@ void draw(Player& player, int width, int height) {
 
 }  // namespace
 
-std::string write_picture(Player& player, int width, int height, const std::filesystem::path& file) {
+std::expected<void, std::string> write_picture(Player& player, int width, int height,
+                                               const std::filesystem::path& file) {
   const Surface surface(width, height);
   if (!surface.is_ready())
-    return say("There is no OpenGL 3.3 by EGL here. On Debian, install libegl-mesa0 and libgl1-mesa-dri.");
+    return std::unexpected(
+        say("There is no OpenGL 3.3 by EGL here. On Debian, install libegl-mesa0 and libgl1-mesa-dri."));
   draw(player, width, height);
   const std::vector<unsigned char> pixels = read_pixels(width, height);
   ImGui_ImplOpenGL3_Shutdown();
@@ -126,9 +129,9 @@ std::string write_picture(Player& player, int width, int height, const std::file
   const int bottom_up_stride = -3 * width;
   if (png_image_write_to_memory(&image, picture.data(), &size, 0, pixels.data(), bottom_up_stride, nullptr) ==
       0)
-    return say("There is not enough memory for the picture.");
+    return std::unexpected(say("There is not enough memory for the picture."));
   picture.resize(size);
-  return write_whole_file(file, picture, FileKind::picture).error_or("");
+  return write_whole_file(file, picture, FileKind::picture);
 }
 
 }  // namespace ackboard

@@ -4,6 +4,7 @@
 
 #include <csignal>
 #include <cstdlib>
+#include <expected>
 #include <filesystem>
 #include <iostream>
 #include <string>
@@ -47,25 +48,25 @@ std::string system_language() {
   return {};
 }
 
-// Before anything is drawn; most of all who forgets the picture's name must keep the scenario.
-std::string refusal_to_draw(const CommandLine& line) {
+// Fails if the picture cannot be written. A user who forgets the picture's name must not lose the scenario.
+std::expected<void, std::string> check_picture_file(const CommandLine& line) {
+  if (line.picture.empty()) return {};
   std::error_code failed;
-  std::string refusal =
-      line.picture.empty() ? "" : check_writable(line.picture, FileKind::picture).error_or("");
-  if (!refusal.empty() && line.what.empty() && std::filesystem::exists(line.picture, failed))
-    refusal += " " + say("To draw a scenario, name it first: ackboard-player SCENARIO --screenshot PICTURE");
-  return refusal;
+  auto checked = check_writable(line.picture, FileKind::picture);
+  if (!checked && line.what.empty() && std::filesystem::exists(line.picture, failed))
+    checked.error() +=
+        " " + say("To draw a scenario, name it first: ackboard-player SCENARIO --screenshot PICTURE");
+  return checked;
 }
 
 int run(Player& player, const CommandLine& line) {
-  if (const std::string fault = player.start(line); !fault.empty()) return fail(fault);
+  if (const auto started = player.start(line); !started) return fail(started.error());
   if (!line.picture.empty()) {
-    const std::string fault =
-        write_picture(player, player.settings.width, player.settings.height, line.picture);
-    return fault.empty() ? 0 : fail(fault, kNotWritten);
+    const auto written = write_picture(player, player.settings.width, player.settings.height, line.picture);
+    return written ? 0 : fail(written.error(), kNotWritten);
   }
-  const std::string fault = show_in_window(player, player.settings.width, player.settings.height);
-  return fault.empty() ? 0 : fail(fault);
+  const auto shown = show_in_window(player, player.settings.width, player.settings.height);
+  return shown ? 0 : fail(shown.error());
 }
 
 }  // namespace
@@ -75,17 +76,17 @@ int start_player(int count, char** words) {
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGXFSZ, SIG_IGN);
   use_language(system_language());
-  const ReadCommandLine read = read_command_line({words + 1, words + count});
-  if (!read.fault.empty()) return fail(say("{1} (--help tells more)", {read.fault}));
-  if (read.line.asks_for_help) {
+  const auto line = read_command_line({words + 1, words + count});
+  if (!line) return fail(say("{1} (--help tells more)", {line.error()}));
+  if (line->asks_for_help) {
     std::cout << command_line_help();
     return 0;
   }
-  if (read.line.asks_for_version) {
+  if (line->asks_for_version) {
     std::cout << "ackboard-player " ACKBOARD_VERSION "\n";
     return 0;
   }
-  if (const std::string refusal = refusal_to_draw(read.line); !refusal.empty()) return fail(refusal);
+  if (const auto checked = check_picture_file(*line); !checked) return fail(checked.error());
   ImGui::CreateContext();
   ImGui::GetIO().IniFilename = nullptr;
   int status = 0;
@@ -96,8 +97,8 @@ int start_player(int count, char** words) {
       player.player_url = url;
     // A picture shows what there is and changes nothing.
     player.load(folder_by("XDG_CONFIG_HOME", ".config"), folder_by("XDG_DATA_HOME", ".local/share"),
-                !read.line.picture.empty());
-    status = run(player, read.line);
+                !line->picture.empty());
+    status = run(player, *line);
   }
   ImGui::DestroyContext();
   return status;

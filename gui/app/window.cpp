@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
+#include <expected>
 #include <thread>
 
 #include "gui/logic/input_queue.hpp"
@@ -180,14 +181,14 @@ bool mouse_moved() {
 
 }  // namespace
 
-std::string show_in_window(Player& player, int width, int height) {
+std::expected<void, std::string> show_in_window(Player& player, int width, int height) {
   // Without this check, libwayland would print an error of its own.
   if (!has_display())
-    return say(
-        "There is no display, because neither DISPLAY nor WAYLAND_DISPLAY is set. "
-        "Use --screenshot FILE for a picture, or `ackboard run FILE` for the results as text.");
+    return std::unexpected(
+        say("There is no display, because neither DISPLAY nor WAYLAND_DISPLAY is set. "
+            "Use --screenshot FILE for a picture, or `ackboard run FILE` for the results as text."));
   const Window window(player, width, height);
-  if (window.get() == nullptr) return say("The window cannot be opened: {1}", {reason()});
+  if (window.get() == nullptr) return std::unexpected(say("The window cannot be opened: {1}", {reason()}));
   WallClock::time_point last = WallClock::now();
   while (!player.wants_to_quit) {
     if (glfwWindowShouldClose(window.get()) == GLFW_TRUE) {

@@ -1,6 +1,7 @@
 #include "gui/logic/board_edit.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <utility>
 #include <vector>
 
@@ -292,12 +293,13 @@ std::string unused_part_name(const Node& document, const PartKind& kind) {
   return name;
 }
 
-std::string why_not_part_name(const Node& document, const std::string& name) {
-  if (is_part_name(document, name)) return say("There is already a part named {1}.", {name});
+std::expected<void, std::string> check_part_name(const Node& document, const std::string& name) {
+  if (is_part_name(document, name)) return std::unexpected(say("There is already a part named {1}.", {name}));
   const Node alone = with_part(empty_node(Node::Kind::object), *part_kinds().front(), name);
   std::vector<Problem> problems;
   read_board_draft(Spot{alone, {}, problems});
-  return problems.empty() ? std::string() : problems.front().message;
+  if (!problems.empty()) return std::unexpected(problems.front().message);
+  return {};
 }
 
 Node with_part_renamed(Node document, const std::string& name, const std::string& new_name) {

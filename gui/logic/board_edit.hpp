@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <string>
 #include <string_view>
 
@@ -36,8 +37,8 @@ Node fault_without_first_replica(Node fault, const Node& scenario);
 
 // The remaining functions take a whole file, because all its variants share the names of the parts.
 std::string unused_part_name(const Node& document, const PartKind& kind);
-// Says why a part cannot have that name. Empty if it can.
-std::string why_not_part_name(const Node& document, const std::string& name);
+// Fails if the name is taken, or is not a valid name for a part.
+std::expected<void, std::string> check_part_name(const Node& document, const std::string& name);
 Node with_part_renamed(Node document, const std::string& name, const std::string& new_name);
 
 }  // namespace ackboard

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <expected>
 #include <span>
 #include <vector>
 
@@ -33,12 +34,12 @@ std::uint32_t link_checksum(std::span<const std::uint8_t> bytes) {
   return XXH32(bytes.data(), bytes.size(), 0);
 }
 
-DecodedScenario damaged_link() {
-  return {std::nullopt, say("The link is damaged or cut off. Copy all of it, or ask for the file.")};
+std::unexpected<std::string> damaged_link() {
+  return std::unexpected(say("The link is damaged or cut off. Copy all of it, or ask for the file."));
 }
 
-DecodedScenario oversized_link() {
-  return {std::nullopt, say("The board in this link is too large. Ask for the file.")};
+std::unexpected<std::string> oversized_link() {
+  return std::unexpected(say("The board in this link is too large. Ask for the file."));
 }
 
 std::string_view level_in_query(std::string_view address) {
@@ -72,11 +73,11 @@ bool looks_like_scenario_code(std::string_view text) {
   return looks_like_code(std::string(text.substr(0, 16)).erase(2, 1));
 }
 
-DecodedScenario decode_scenario(std::string_view code) {
+std::expected<SharedScenario, std::string> decode_scenario(std::string_view code) {
   if (!code.starts_with(kScenarioCodeStart)) {
     if (!code.starts_with("ABS") || !looks_like_scenario_code(code)) return damaged_link();
-    return {std::nullopt, say("This is a code of another version; this one reads codes that begin with {1}.",
-                              {in_quotes(kScenarioCodeStart)})};
+    return std::unexpected(say("This is a code of another version; this one reads codes that begin with {1}.",
+                               {in_quotes(kScenarioCodeStart)}));
   }
   if (code.size() > kLongestScenarioCode) return oversized_link();
   const auto bytes = bytes_of_base64url(code.substr(kScenarioCodeStart.size()));
@@ -89,7 +90,7 @@ DecodedScenario decode_scenario(std::string_view code) {
   const std::optional<std::string> payload = inflated(checked.subspan(kLinkNumberBytes), size);
   const std::size_t end = payload ? payload->find('\0') : std::string::npos;
   if (!payload || end == std::string::npos) return damaged_link();
-  return {SharedScenario{payload->substr(0, end), payload->substr(end + 1)}, {}};
+  return SharedScenario{payload->substr(0, end), payload->substr(end + 1)};
 }
 
 LinkParts link_parts(std::string_view text) {

@@ -10,6 +10,7 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -32,13 +33,8 @@ std::optional<std::string> scenario_code(const SharedScenario& shared);
 // Whether the text starts like a scenario code of any version, in any case.
 bool looks_like_scenario_code(std::string_view text);
 
-struct DecodedScenario {
-  std::optional<SharedScenario> shared;
-  std::string error;  // a sentence, if `shared` is empty
-};
-
-// Never throws on bad input. It does not validate the scenario.
-DecodedScenario decode_scenario(std::string_view code);
+// Fails with a sentence about the link, and never throws on bad input. It does not validate the scenario.
+std::expected<SharedScenario, std::string> decode_scenario(std::string_view code);
 
 struct LinkParts {
   std::string level;  // the value of "level" in the query

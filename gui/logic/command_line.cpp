@@ -1,6 +1,7 @@
 #include "gui/logic/command_line.hpp"
 
 #include <boost/program_options.hpp>
+#include <expected>
 #include <sstream>
 
 #include "gui/logic/texts.hpp"
@@ -34,8 +35,7 @@ options::options_description visible_options() {
 
 }  // namespace
 
-ReadCommandLine read_command_line(const std::vector<std::string>& words) {
-  ReadCommandLine read;
+std::expected<CommandLine, std::string> read_command_line(const std::vector<std::string>& words) {
   options::options_description all = visible_options();
   all.add_options()("what", options::value<std::string>());
   options::positional_options_description places;
@@ -48,11 +48,10 @@ ReadCommandLine read_command_line(const std::vector<std::string>& words) {
       const auto* text = boost::any_cast<std::string>(&value.value());
       values[name] = text != nullptr ? *text : std::string();
     }
-    read = read_options(values);
+    return read_options(values);
   } catch (const options::error& fault) {
-    read.fault = fault.what();
+    return std::unexpected(fault.what());
   }
-  return read;
 }
 
 std::string command_line_help() {

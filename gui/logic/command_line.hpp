@@ -1,6 +1,7 @@
 // The command line of ackboard-player.
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -30,16 +31,12 @@ struct CommandLine {
   bool asks_for_version = false;
 };
 
-struct ReadCommandLine {
-  CommandLine line;
-  std::string fault;  // one sentence; empty if the line can be followed
-};
-
 // Values by option name, without the dashes. "what" is the positional argument.
 using OptionValues = std::map<std::string, std::string>;
-ReadCommandLine read_options(const OptionValues& given);
+// Fails with one sentence about the first option that is wrong.
+std::expected<CommandLine, std::string> read_options(const OptionValues& given);
 
-ReadCommandLine read_command_line(const std::vector<std::string>& words);
+std::expected<CommandLine, std::string> read_command_line(const std::vector<std::string>& words);
 std::string command_line_help();
 
 }  // namespace ackboard

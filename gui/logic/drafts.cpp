@@ -1,5 +1,6 @@
 #include "gui/logic/drafts.hpp"
 
+#include <expected>
 #include <optional>
 
 #include "io/document/document.hpp"
@@ -26,11 +27,11 @@ std::optional<std::vector<Draft>> read_drafts(const std::filesystem::path& file)
 
 std::vector<Draft> DraftFile::read() const { return read_drafts(file_).value_or(std::vector<Draft>()); }
 
-std::string DraftFile::replace(const std::string& outdated, const Draft& draft) const {
+std::expected<void, std::string> DraftFile::replace(const std::string& outdated, const Draft& draft) const {
   if (file_.empty()) return {};
   const std::optional<std::vector<Draft>> stored = read_drafts(file_);
   if (!stored && set_aside(file_, "damaged").empty())
-    return say("{1} cannot be read, so no draft is kept.", {file_.string()});
+    return std::unexpected(say("{1} cannot be read, so no draft is kept.", {file_.string()}));
   Node list = empty_node(Node::Kind::array), file = value_from_text(R"({"version": 1})");
   const auto add = [&list](const Draft& each) {
     Node node = empty_node(Node::Kind::object);
@@ -44,7 +45,7 @@ std::string DraftFile::replace(const std::string& outdated, const Draft& draft) 
     if (each.text != outdated && each.text != draft.text) add(each);
   }
   set_member(file, "drafts", std::move(list));
-  return write_whole_file(file_, document_text(file), FileKind::own).error_or("");
+  return write_whole_file(file_, document_text(file), FileKind::own);
 }
 
 }  // namespace ackboard

@@ -2,6 +2,7 @@
 // one.
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <string>
 #include <utility>
@@ -26,8 +27,9 @@ class DraftFile {
   [[nodiscard]] std::vector<Draft> read() const;
 
   // Removes the draft with the text `outdated`, and adds `draft` unless its text is empty. A file that cannot
-  // be understood is set aside first. Returns what went wrong; empty if nothing did.
-  [[nodiscard]] std::string replace(const std::string& outdated, const Draft& draft) const;
+  // be understood is set aside first.
+  [[nodiscard]] std::expected<void, std::string> replace(const std::string& outdated,
+                                                         const Draft& draft) const;
 
  private:
   std::filesystem::path file_;

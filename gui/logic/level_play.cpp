@@ -254,11 +254,11 @@ void LevelPlay::receive(const Session& session, const Progress& progress) {
 }
 
 std::optional<Node> LevelPlay::document_of(const std::string& code) const {
-  const DecodedBoard decoded = decode_board(code);
-  if (!open_ || !decoded.level || decoded.level->name != levels_[*open_].name) return std::nullopt;
+  const auto decoded = decode_board(code);
+  if (!open_ || !decoded || decoded->level.name != levels_[*open_].name) return std::nullopt;
   const Level& level = levels_[*open_];
   Variant board = level.untouched;
-  board.document = document_with(level, decoded.changes);
+  board.document = document_with(level, decoded->changes);
   return variant_file(board, level.name, level.summary, level.seed);
 }
 

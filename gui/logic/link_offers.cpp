@@ -1,6 +1,7 @@
 #include "gui/logic/link_offers.hpp"
 
 #include <algorithm>
+#include <expected>
 
 #include "gui/logic/board_edit.hpp"
 #include "io/document/node_edit.hpp"
@@ -31,16 +32,16 @@ bool comes_from_older_link(const BoardDraft& draft, const std::string& part, con
   return false;
 }
 
-std::string why_not_link(BoardDraft draft, const std::vector<BoardProblem>& before, const std::string& from,
-                         const std::string& to) {
+std::expected<void, std::string> check_new_link(BoardDraft draft, const std::vector<BoardProblem>& before,
+                                                const std::string& from, const std::string& to) {
   const std::string path = "links." + std::to_string(draft.links.size());
   draft.links.push_back({from, to, protocol_kinds().front()});
   for (const BoardProblem& problem : make_board(draft).error_or({})) {
-    if (problem.path == path) return say("The link {1}.", {said(problem.message)});
+    if (problem.path == path) return std::unexpected(say("The link {1}.", {said(problem.message)}));
     for (const std::string* end : {&from, &to}) {
       if (problem.path == "board." + *end && !has_problem(before, problem) &&
           comes_from_older_link(draft, *end, problem))
-        return say("With that link, {1} {2}.", {*end, said(problem.message)});
+        return std::unexpected(say("With that link, {1} {2}.", {*end, said(problem.message)}));
     }
   }
   return {};
@@ -53,12 +54,12 @@ std::vector<LinkOffer> link_offers(const Node& scenario, const std::string& part
   BoardDraft draft = read_board_draft(Spot{scenario, {}, ignored}).value_or(BoardDraft{});
   draft.faults.clear();
   const std::vector<BoardProblem> before = make_board(draft).error_or({});
-  const auto why_not = [&](const std::string& from, const std::string& to) {
-    const std::string why = why_not_link(draft, before, from, to);
+  const auto check = [&](const std::string& from, const std::string& to) {
+    auto checked = check_new_link(draft, before, from, to);
     // The reader accepts a link from a provider that runs no handler, but nothing would use it.
-    return why.empty() && is_called(scenario, from)
-               ? say("{1} runs no handler, so it cannot use {2}.", {from, to})
-               : why;
+    if (checked && is_called(scenario, from))
+      checked = std::unexpected(say("{1} runs no handler, so it cannot use {2}.", {from, to}));
+    return checked;
   };
   std::vector<LinkOffer> offers;
   for (const Member& member : node_at(scenario, "board").members) {
@@ -69,9 +70,9 @@ std::vector<LinkOffer> link_offers(const Node& scenario, const std::string& part
     LinkOffer offer{part, other, {}};
     if (is_linked || other == part) {
       offer.refusal = say("{1} and {2} are already linked.", {part, other});
-    } else {
-      offer.refusal = why_not(part, other);
-      if (!offer.refusal.empty() && why_not(other, part).empty()) offer = {other, part, {}};
+    } else if (auto checked = check(part, other); !checked) {
+      offer.refusal = std::move(checked.error());
+      if (check(other, part)) offer = {other, part, {}};
     }
     offers.push_back(std::move(offer));
   }

@@ -1,6 +1,7 @@
 // Validates the options of the player, whether they come from a command line or from a page's address.
 #include <algorithm>
 #include <charconv>
+#include <expected>
 #include <sstream>
 
 #include "gui/logic/command_line.hpp"
@@ -38,46 +39,41 @@ bool is_view(std::string_view name) {
   return false;
 }
 
-// Returns what is wrong; empty if nothing is.
-std::string take_options(const OptionValues& given, CommandLine& line) {
+}  // namespace
+
+std::expected<CommandLine, std::string> read_options(const OptionValues& given) {
+  CommandLine line;
   const auto text = [&](const char* name) { return given.count(name) != 0 ? given.at(name) : std::string(); };
   line.what = text("what");
   line.variant = text("variant");
   line.picture = text("screenshot");
   if (given.count("screenshot") != 0 && line.picture.empty())
-    return say("--screenshot: expected the name of a file");
+    return std::unexpected(say("--screenshot: expected the name of a file"));
   line.asks_for_help = given.count("help") != 0;
   line.asks_for_version = given.count("version") != 0;
   line.at_break = text("at") == "break";
   if (given.count("at") != 0 && !line.at_break) {
     const auto at = parse_duration(text("at"));
-    if (!at) return say("--at {1}: expected a time such as 2.5s, or break", {text("at")});
+    if (!at) return std::unexpected(say("--at {1}: expected a time such as 2.5s, or break", {text("at")}));
     line.at = kStart + *at;
   }
   if (given.count("size") != 0 && !read_size(text("size"), line.width, line.height)) {
-    return say(
+    return std::unexpected(say(
         "--size {1}: expected a width and a height in pixels, from 320x240 to 16384x16384, such as 1280x720",
-        {text("size")});
+        {text("size")}));
   }
   if (given.count("scale") != 0) {
     line.scale = read_scale(text("scale"));
-    if (!line.scale) return say("--scale {1}: expected a number from 0.75 to 3", {text("scale")});
+    if (!line.scale)
+      return std::unexpected(say("--scale {1}: expected a number from 0.75 to 3", {text("scale")}));
   }
   line.theme = text("theme");
   if (given.count("theme") != 0 && !is_theme(line.theme))
-    return say("--theme {1}: expected dark, light or high-contrast", {line.theme});
+    return std::unexpected(say("--theme {1}: expected dark, light or high-contrast", {line.theme}));
   line.view = text("view");
   if (given.count("view") != 0 && !is_view(line.view))
-    return say("--view {1}: expected one of {2}", {line.view, kViews});
-  return {};
-}
-
-}  // namespace
-
-ReadCommandLine read_options(const OptionValues& given) {
-  ReadCommandLine read;
-  read.fault = take_options(given, read.line);
-  return read;
+    return std::unexpected(say("--view {1}: expected one of {2}", {line.view, kViews}));
+  return line;
 }
 
 }  // namespace ackboard

@@ -1,5 +1,6 @@
 #include "gui/logic/progress.hpp"
 
+#include <expected>
 #include <tuple>
 #include <utility>
 
@@ -173,7 +174,7 @@ void add(Progress& progress, const Progress& other) {
   }
 }
 
-std::string ProgressFile::read_or_set_aside(bool only_reads, Progress& into) {
+std::expected<void, std::string> ProgressFile::read_or_set_aside(bool only_reads, Progress& into) {
   if (file_.empty() || !is_there(file_)) return {};
   const std::optional<std::string> text = read_whole_file(file_);
   if (text && !known_.empty() && *text == known_) return {};
@@ -185,33 +186,33 @@ std::string ProgressFile::read_or_set_aside(bool only_reads, Progress& into) {
     return {};
   }
   const std::string why = later_version ? say("was written by a later version") : say("is damaged");
-  if (only_reads) return say("Your progress in {1} {2}.", {file_.string(), why});
+  if (only_reads) return std::unexpected(say("Your progress in {1} {2}.", {file_.string(), why}));
   const std::filesystem::path kept = set_aside(file_, later_version ? "later-version" : "damaged");
   if (kept.empty()) {
     const std::string name = file_.string();
     file_.clear();  // it stays as it is
-    return say("Your progress in {1} {2} and could not be set aside; nothing is kept this time.",
-               {name, why});
+    return std::unexpected(
+        say("Your progress in {1} {2} and could not be set aside; nothing is kept this time.", {name, why}));
   }
-  return say("Your progress {1}; it is kept as {2}, and a new file is begun.", {why, kept.string()});
+  return std::unexpected(
+      say("Your progress {1}; it is kept as {2}, and a new file is begun.", {why, kept.string()}));
 }
 
-std::string ProgressFile::load(bool only_reads) {
-  std::string told = read_or_set_aside(only_reads, progress);
+std::expected<void, std::string> ProgressFile::load(bool only_reads) {
+  auto read = read_or_set_aside(only_reads, progress);
   if (only_reads) file_.clear();
-  return told;
+  return read;
 }
 
-std::string ProgressFile::save() {
+std::expected<void, std::string> ProgressFile::save() {
   if (file_.empty()) return {};
-  std::string told = read_or_set_aside(false, progress);
-  if (file_.empty()) return told;
+  auto read = read_or_set_aside(false, progress);
+  if (file_.empty()) return read;
   const std::string text = progress_text(progress);
-  std::string fault = write_whole_file(file_, text, FileKind::own).error_or("");
-  if (!fault.empty()) return fault;
+  if (auto written = write_whole_file(file_, text, FileKind::own); !written) return written;
   known_ = text;
   for (auto& level : progress.levels) level.second.has_new_board = false;
-  return told;
+  return read;
 }
 
 }  // namespace ackboard

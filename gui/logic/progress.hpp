@@ -7,6 +7,7 @@
 
 #include <array>
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -62,16 +63,18 @@ class ProgressFile {
   // Empty path: nothing is kept.
   explicit ProgressFile(std::filesystem::path file = {}) : file_(std::move(file)) {}
 
-  // Returns a sentence if the file could not be understood and was set aside; else empty. A file that is only
-  // read stays as it is, and nothing is kept.
-  std::string load(bool only_reads = false);
-  // With what another player has written in the meantime. Returns what a person should know; else empty.
-  std::string save();
+  // Fails if the file cannot be understood, and then sets it aside. With `only_reads`, the file stays as it
+  // is and nothing is kept.
+  std::expected<void, std::string> load(bool only_reads = false);
+  // Writes the progress, merged with what another player has written in the meantime. Fails if the file
+  // cannot be written. Also fails if the old file could not be understood, even though a new one may have
+  // been written.
+  std::expected<void, std::string> save();
 
   Progress progress;
 
  private:
-  std::string read_or_set_aside(bool only_reads, Progress& into);
+  std::expected<void, std::string> read_or_set_aside(bool only_reads, Progress& into);
 
   std::filesystem::path file_;
   std::string known_;  // what the file held when it was last read or written

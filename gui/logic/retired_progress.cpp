@@ -14,8 +14,8 @@ namespace ackboard {
 namespace {
 
 bool is_code_of(const std::string& code, const RetiredLevelFile& file) {
-  const DecodedBoard decoded = decode_board(code);
-  return decoded.level && decoded.level->name == file.name;
+  const auto decoded = decode_board(code);
+  return decoded && decoded->level.name == file.name;
 }
 
 // Removes from `entry` what belongs to the retired level, and returns it. Nothing if there is no such thing.

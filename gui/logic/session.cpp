@@ -1,6 +1,7 @@
 #include "gui/logic/session.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <tuple>
 #include <utility>
 
@@ -148,10 +149,9 @@ void Session::undo_all() {
   document_changed();
 }
 
-std::string Session::save(const std::filesystem::path& file) {
-  std::string fault =
-      write_whole_file(file, document_text(edits_->document()), FileKind::scenario).error_or("");
-  if (!fault.empty()) return fault;
+std::expected<void, std::string> Session::save(const std::filesystem::path& file) {
+  if (auto written = write_whole_file(file, document_text(edits_->document()), FileKind::scenario); !written)
+    return written;
   file_ = file;
   has_comments_ = false;
   edits_->mark_saved();

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <array>
+#include <expected>
 #include <filesystem>
 #include <map>
 #include <memory>
@@ -56,8 +57,8 @@ class Session {
   void undo();
   void redo();
   void undo_all();
-  // Writes the document. Returns what went wrong; empty if nothing did.
-  std::string save(const std::filesystem::path& file);
+  // Writes the document. Fails if the file cannot be written.
+  std::expected<void, std::string> save(const std::filesystem::path& file);
   // What is wrong with the document; empty if the boards are those of the document.
   [[nodiscard]] const std::vector<Problem>& problems() const { return problems_; }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <expected>
 #include <sstream>
 #include <string_view>
 
@@ -168,8 +169,8 @@ Settings with_changes(Settings kept, const Settings& before, const Settings& now
   return kept;
 }
 
-std::string write_settings(const std::filesystem::path& file, const Settings& settings) {
-  return write_whole_file(file, settings_text(settings), FileKind::own).error_or("");
+std::expected<void, std::string> write_settings(const std::filesystem::path& file, const Settings& settings) {
+  return write_whole_file(file, settings_text(settings), FileKind::own);
 }
 
 }  // namespace ackboard

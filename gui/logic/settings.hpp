@@ -1,6 +1,7 @@
 // How a person likes the player, kept in a file that can be read and edited: name = value.
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -28,8 +29,8 @@ struct ReadSettings {
 ReadSettings read_settings(const std::filesystem::path& file);
 ReadSettings parse_settings(const std::string& text);
 std::string settings_text(const Settings& settings);
-// Returns what went wrong; empty if nothing did.
-std::string write_settings(const std::filesystem::path& file, const Settings& settings);
+// Fails if the file cannot be written.
+std::expected<void, std::string> write_settings(const std::filesystem::path& file, const Settings& settings);
 
 // The kept settings with all that a person changed between `before` and `now`.
 Settings with_changes(Settings kept, const Settings& before, const Settings& now);

@@ -15,7 +15,8 @@ namespace {
 
 void rename_part(Player& player, const std::string& part, const std::string& name) {
   const Node& document = player.session.edits().document();
-  if (const std::string why = why_not_part_name(document, name); !why.empty()) return player.tell(why, true);
+  if (const auto checked = check_part_name(document, name); !checked)
+    return player.tell(checked.error(), true);
   if (player.selection.part == part || player.selection.part.empty()) player.selection.part = name;
   player.session.change(with_part_renamed(document, part, name), say("rename {1} to {2}", {part, name}));
 }

@@ -117,9 +117,9 @@ void draw_save_file(Player& player) {
   }
   if (!file.parent_path().empty() && !fs::is_directory(file.parent_path(), failed))
     return player.tell(say("There is no folder {1}.", {file.parent_path().string()}), true);
-  const std::string fault = player.session.save(file);
-  player.tell(fault.empty() ? say("Saved {1}.", {file.string()}) : fault, !fault.empty());
-  if (fault.empty()) player.overlay = Overlay::none;
+  const auto saved = player.session.save(file);
+  player.tell(saved ? say("Saved {1}.", {file.string()}) : saved.error(), !saved);
+  if (saved) player.overlay = Overlay::none;
 }
 
 }  // namespace ackboard

@@ -20,8 +20,8 @@ void set(Player& player, const std::string& part, const ParamSpec& spec, Node va
   std::string words = say("as it comes");
   if (value.kind != Node::Kind::null) {
     const Value read = read_value(spec, value).value_or(Value{});
-    const std::string refused = player.refusal_of(part, spec, read);
-    if (!refused.empty()) return player.tell(refused, true);
+    if (const auto checked = player.check_setting(part, spec, read); !checked)
+      return player.tell(checked.error(), true);
     words = value_text(spec, read);
   }
   words = part + ": " + with_words(spec.name) + " " + words;

@@ -85,7 +85,7 @@ void Player::load(const std::filesystem::path& settings_folder, const std::files
   only_reads_ = only_reads;
   if (!faults.empty()) warn(faults + ".");
   progress = ProgressFile(data_folder.empty() ? data_folder : data_folder / "progress.json");
-  if (const std::string told = progress.load(only_reads); !told.empty()) warn(told);
+  if (const auto loaded = progress.load(only_reads); !loaded) warn(loaded.error());
   if (!only_reads && !data_folder.empty()) drafts = DraftFile(data_folder / "drafts.json");
   if (only_reads) settings_file_.clear();
 }
@@ -105,7 +105,7 @@ void Player::keep_settings() {
     const std::filesystem::path kept = set_aside(settings_file_, "damaged");
     if (!kept.empty()) warn(say("The settings file that was not right is kept as {1}.", {kept.string()}));
   }
-  if (const std::string fault = write_settings(settings_file_, kept_settings_); !fault.empty()) warn(fault);
+  if (const auto written = write_settings(settings_file_, kept_settings_); !written) warn(written.error());
 }
 
 void Player::show(std::string_view view) {
@@ -275,7 +275,7 @@ void Player::end_run() {
 
 void Player::keep_progress() {
   keeps_board_at_.reset();
-  if (const std::string fault = progress.save(); !fault.empty()) warn(fault);
+  if (const auto saved = progress.save(); !saved) warn(saved.error());
 }
 
 bool Player::moves() const {

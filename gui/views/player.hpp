@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <optional>
@@ -80,8 +81,8 @@ class Player {
   // Before the window opens: what the command line asks for holds now and is not kept.
   void use_for_now(const Settings& asked_for);
   void keep_settings();
-  // As the command line asks, or the address of a page. Returns what cannot be done; empty if all can.
-  std::string start(const CommandLine& line);
+  // Opens what the command line or the address of a page asks for. Fails if that cannot be done.
+  std::expected<void, std::string> start(const CommandLine& line);
   // A file, a board's code, or a level by its name or place; the first stop or the map if it is empty.
   // Where that would drop edits of a file that were not saved, a person is asked first.
   void open(const std::string& what);
@@ -226,9 +227,9 @@ class Player {
   // What the open level lets a person change; all of it in free play.
   [[nodiscard]] bool may_change(const std::string& part, std::string_view parameter) const;
   [[nodiscard]] bool may_use_step(const std::string& part, std::string_view step) const;
-  // Why that value is not allowed; empty if it is.
-  [[nodiscard]] std::string refusal_of(const std::string& part, const ParamSpec& spec,
-                                       const Value& value) const;
+  // Fails if the open level does not allow this value of the parameter.
+  [[nodiscard]] std::expected<void, std::string> check_setting(const std::string& part, const ParamSpec& spec,
+                                                               const Value& value) const;
   // `list` is the part's `handler` or `on_giving_up`, and `name` that of the change.
   void change_steps(const std::string& part, std::string_view list, Node steps, std::string name);
   std::optional<std::size_t> focused_step;  // of the handler, by the keyboard or a click

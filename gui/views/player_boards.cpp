@@ -1,6 +1,7 @@
 // What the player's views ask of the boards: the part in hand, what may be changed, and what is kept of runs.
 #include <algorithm>
 #include <bit>
+#include <expected>
 #include <utility>
 
 #include "gui/logic/board_edit.hpp"
@@ -25,9 +26,11 @@ bool Player::may_use_step(const std::string& part, std::string_view step) const 
                                         [&](const HandlerStep& each) { return each.kind->name == step; });
 }
 
-std::string Player::refusal_of(const std::string& part, const ParamSpec& spec, const Value& value) const {
+std::expected<void, std::string> Player::check_setting(const std::string& part, const ParamSpec& spec,
+                                                       const Value& value) const {
   const ChangeRule* rule = levels.rule(part, spec.name);
-  return rule == nullptr ? std::string() : refusal(*rule, canonical(value));
+  if (rule == nullptr) return {};
+  return check_allowed(*rule, canonical(value));
 }
 
 void Player::change_steps(const std::string& part, std::string_view list, Node steps, std::string name) {

@@ -24,18 +24,18 @@ void Player::open_code(std::string_view text) {
 }
 
 void Player::open_scenario_code(const std::string& code) {
-  const DecodedScenario decoded = decode_scenario(code);
-  if (!decoded.shared) return tell(decoded.error, true);
+  const auto decoded = decode_scenario(code);
+  if (!decoded) return tell(decoded.error(), true);
   if (has_unsaved_edits()) return leave_for([this, code] { open_scenario_code(code); });
   notice.reset();
-  open_text(decoded.shared->text, {});
-  if (!notice || !notice->is_bad) session.take_in_hand(decoded.shared->variant);
+  open_text(decoded->text, {});
+  if (!notice || !notice->is_bad) session.take_in_hand(decoded->variant);
 }
 
 void Player::open_solution_code(const std::string& code) {
-  const DecodedBoard decoded = decode_board(code);
-  if (!decoded.level) return tell(decoded.fault, true);
-  const std::optional<std::size_t> place = levels.find(decoded.level->name);
+  const auto decoded = decode_board(code);
+  if (!decoded) return tell(decoded.error(), true);
+  const std::optional<std::size_t> place = levels.find(decoded->level.name);
   if (has_unsaved_edits()) return leave_for([this, code] { open_solution_code(code); });
   if (place && levels.place() != place) open_level(*place);
   if (std::optional<Node> document = levels.document_of(code)) {

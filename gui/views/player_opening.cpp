@@ -1,6 +1,7 @@
 // How the player opens levels and files, and saves.
 #include <cerrno>
 #include <cstring>
+#include <expected>
 #include <utility>
 
 #include "gui/logic/board_edit.hpp"
@@ -32,16 +33,18 @@ Settings with(Settings settings, const CommandLine& line) {
 
 }  // namespace
 
-std::string Player::start(const CommandLine& line) {
+std::expected<void, std::string> Player::start(const CommandLine& line) {
   use_for_now(with(settings, line));
   line.what.empty() && line.view == "editor" ? start_editing(*this, kEmptyBoard) : open(line.what);
-  if (!session.is_open()) return notice ? notice->words : say("Nothing could be opened.");
+  if (!session.is_open()) return std::unexpected(notice ? notice->words : say("Nothing could be opened."));
   if (!line.variant.empty() && !session.take_in_hand(line.variant)) {
-    if (levels.level() != nullptr) return say("A level has no variants here; --variant is for files.");
+    if (levels.level() != nullptr)
+      return std::unexpected(say("A level has no variants here; --variant is for files."));
     std::string names;
     for (const std::string& name : session.variants()) names += (names.empty() ? "" : ", ") + name;
-    return names.empty() ? say("There is no variant named {1}; the file has none.", {line.variant})
-                         : say("There is no variant named {1}; there are {2}.", {line.variant, names});
+    return std::unexpected(names.empty()
+                               ? say("There is no variant named {1}; the file has none.", {line.variant})
+                               : say("There is no variant named {1}; there are {2}.", {line.variant, names}));
   }
   if (session.boards() == 0) return {};
   if (screen == Screen::first_stop) {
@@ -121,7 +124,7 @@ void Player::open_level(std::size_t place) {
   if (has_unsaved_edits()) return leave_for([this, place] { open_level(place); });
   if (keeps_board_at_) keep_progress();
   // Another player may have written the file.
-  if (const std::string told = progress.load(); !told.empty()) warn(told);
+  if (const auto loaded = progress.load(); !loaded) warn(loaded.error());
   levels.open(place, session);
   session.set_has_switch(levels.has_switch(session.consumer()));
   opened();
@@ -184,9 +187,9 @@ void Player::keep_draft() {
   const bool is_in_file = !session.file().empty() && session.edits().is_saved();
   if (!is_in_file && (text == kept_draft_ || session.edits().is_saved())) return;
   if (is_in_file && !session.edits().can_undo() && !session.edits().can_redo()) return;
-  const std::string fault = drafts.replace(std::exchange(kept_draft_, text),
-                                           {session.name(), session.variant(), is_in_file ? "" : text});
-  if (!fault.empty()) warn(fault);
+  const auto kept = drafts.replace(std::exchange(kept_draft_, text),
+                                   {session.name(), session.variant(), is_in_file ? "" : text});
+  if (!kept) warn(kept.error());
 }
 
 void Player::opened() {
@@ -238,9 +241,9 @@ void Player::save() {
         "Ctrl+Shift+S.",
         true);
   }
-  const std::string fault = session.save(session.file());
+  const auto saved = session.save(session.file());
   keep_draft();
-  tell(fault.empty() ? say("Saved {1}.", {session.file().string()}) : fault, !fault.empty());
+  tell(saved ? say("Saved {1}.", {session.file().string()}) : saved.error(), !saved);
 }
 
 }  // namespace ackboard

@@ -184,9 +184,9 @@ bool DocumentBuilder::add_word(Node::Kind kind, std::size_t bytes, bool value) {
 
 bool DocumentBuilder::add_number() {
   Node& node = add(Node::Kind::integer);
-  std::optional<std::string> message = read_number(cursor_.pass_token(), node);
-  if (message && !has_too_many_errors(document_.problems))
-    report(node.place, last_path(), std::move(*message));
+  auto read = read_number(cursor_.pass_token(), node);
+  if (!read && !has_too_many_errors(document_.problems))
+    report(node.place, last_path(), std::move(read.error()));
   return true;
 }
 

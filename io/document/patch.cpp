@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <expected>
 #include <iterator>
 #include <map>
 #include <set>
@@ -110,45 +111,46 @@ std::string nearest_index(Node& array, std::string_view step) {
 
 // Makes the members of all these steps, each in that before it. Nothing is made on the way to an element of
 // an array: what is missing there is rather a wrong name.
-std::optional<Problem> make_members(const Stop& stop, StepPath steps) {
+std::expected<void, Problem> make_members(const Stop& stop, StepPath steps) {
   if (std::any_of(steps.begin() + 1, steps.end(), is_index)) {
     std::vector<std::string_view> names;
     for (const Member& member : stop.node->members) names.push_back(member.name);
-    return Problem{{},
-                   "",
-                   "There is no " + in_quotes(steps[0]) + " in " + stop.called + "; expected an array there.",
-                   nearest_name(steps[0], names)};
+    return std::unexpected(
+        Problem{{},
+                "",
+                "There is no " + in_quotes(steps[0]) + " in " + stop.called + "; expected an array there.",
+                nearest_name(steps[0], names)});
   }
   Node* node = stop.node;
   for (const std::string_view step : steps) {
     node->kind = Kind::object;
     node = &node->members.own().emplace_back(Member{std::string(step), {}, {}}).value;
   }
-  return std::nullopt;
+  return {};
 }
 
 // Goes along all steps, and leaves `stop` at the last node.
-std::optional<Problem> walk(Stop& stop, StepPath steps) {
+std::expected<void, Problem> walk(Stop& stop, StepPath steps) {
   for (std::size_t index = 0; index < steps.size(); ++index) {
     const std::string_view step = steps[index];
     Node& node = *stop.node;
     const bool array = node.kind == Kind::array;
-    if (!array && node.kind != Kind::object) return Problem{{}, "", no_way(stop, step), ""};
+    if (!array && node.kind != Kind::object) return std::unexpected(Problem{{}, "", no_way(stop, step), ""});
     Node* next = array ? element(node, step) : node.find(step);
     if (next == nullptr && array) {
-      return Problem{{},
-                     "",
-                     in_quotes(step) + " is not an index of " + stop.called + ": " +
-                         elements_text(node.items.size()) + ".",
-                     nearest_index(node, step)};
+      return std::unexpected(Problem{{},
+                                     "",
+                                     in_quotes(step) + " is not an index of " + stop.called + ": " +
+                                         elements_text(node.items.size()) + ".",
+                                     nearest_index(node, step)});
     }
     if (next == nullptr) {
-      if (auto problem = make_members(stop, steps.subspan(index))) return problem;
+      if (auto made = make_members(stop, steps.subspan(index)); !made) return made;
       next = node.find(step);
     }
     stop = {next, in_quotes(step)};
   }
-  return std::nullopt;
+  return {};
 }
 
 void forget_places(Node& node) {
@@ -183,29 +185,29 @@ Node merge_patch(Node target, const Node& patch) {
   return target;
 }
 
-std::optional<Problem> set_path(Node& root, std::string_view dotted_path, Node value) {
+std::expected<void, Problem> set_path(Node& root, std::string_view dotted_path, Node value) {
   const auto steps = steps_of(dotted_path);
   if (!steps) {
-    return Problem{{},
-                   std::string(dotted_path),
-                   "The path has an empty segment or more than 64 segments; expected "
-                   "keys and indices separated by dots.",
-                   ""};
+    return std::unexpected(Problem{{},
+                                   std::string(dotted_path),
+                                   "The path has an empty segment or more than 64 segments; expected "
+                                   "keys and indices separated by dots.",
+                                   ""});
   }
   Stop stop{&root, "the document"};
-  if (auto problem = walk(stop, *steps)) {
-    problem->path = std::string(dotted_path);
-    return problem;
+  if (auto walked = walk(stop, *steps); !walked) {
+    walked.error().path = std::string(dotted_path);
+    return walked;
   }
   *stop.node = std::move(value);
-  return std::nullopt;
+  return {};
 }
 
 Node value_from_text(std::string_view text) { return value_of(parse_value(text), text); }
 
-std::optional<Problem> set_text(Node& root, std::string_view dotted_path, std::string_view text) {
+std::expected<void, Problem> set_text(Node& root, std::string_view dotted_path, std::string_view text) {
   if (valid_utf8(text) != text) {
-    return Problem{{}, valid_utf8(dotted_path), "The value is not valid UTF-8.", ""};
+    return std::unexpected(Problem{{}, valid_utf8(dotted_path), "The value is not valid UTF-8.", ""});
   }
   const std::size_t first = text.find_first_not_of(" \t\n");
   const bool begins_as_json =
@@ -216,7 +218,7 @@ std::optional<Problem> set_text(Node& root, std::string_view dotted_path, std::s
     Problem problem = std::move(document.problems.front());
     problem.place = {};
     problem.path = dotted_path;
-    return problem;
+    return std::unexpected(std::move(problem));
   }
   return set_path(root, dotted_path, value_of(std::move(document), text));
 }

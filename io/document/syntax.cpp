@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+#include <expected>
 #include <limits>
 #include <locale>
 #include <sstream>
@@ -109,16 +110,17 @@ double read_decimal(std::string_view number) {
   return value;
 }
 
-std::optional<std::string> read_whole(std::string_view number, Node& node) {
+std::expected<void, std::string> read_whole(std::string_view number, Node& node) {
   node.kind = Node::Kind::integer;
   const auto result = std::from_chars(number.data(), number.data() + number.size(), node.integer);
   const bool fits = result.ec != std::errc::result_out_of_range;
   using Limits = std::numeric_limits<std::int64_t>;
   if (!fits) node.integer = number.starts_with('-') ? Limits::min() : Limits::max();
   node.decimal = static_cast<double>(node.integer);
-  if (fits) return std::nullopt;
-  return "The number " + in_quotes(number) +
-         " is too large; a whole number must be between -9223372036854775808 and 9223372036854775807.";
+  if (fits) return {};
+  return std::unexpected(
+      "The number " + in_quotes(number) +
+      " is too large; a whole number must be between -9223372036854775808 and 9223372036854775807.");
 }
 
 }  // namespace
@@ -143,16 +145,16 @@ std::size_t number_length(std::string_view text) {
   return end;
 }
 
-std::optional<std::string> read_number(std::string_view number, Node& node) {
+std::expected<void, std::string> read_number(std::string_view number, Node& node) {
   node.text = std::string(number);
   if (is_whole(number)) return read_whole(number, node);
   node.kind = Node::Kind::decimal;
   constexpr double largest = std::numeric_limits<double>::max();
   const double value = read_decimal(number);
   node.decimal = std::clamp(value, -largest, largest);
-  if (std::abs(value) < largest) return std::nullopt;
-  return "The number " + in_quotes(number) +
-         " is too large; a decimal number must be between -1.7e308 and 1.7e308.";
+  if (std::abs(value) < largest) return {};
+  return std::unexpected("The number " + in_quotes(number) +
+                         " is too large; a decimal number must be between -1.7e308 and 1.7e308.");
 }
 
 std::string with_small_numbers(std::string_view text) {

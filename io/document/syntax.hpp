@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -58,9 +59,9 @@ std::size_t blank_length(std::string_view text);
 // Length of the longest JSON number that `text` begins with; 0 if it begins with none.
 std::size_t number_length(std::string_view text);
 
-// Makes `node` the number that is written there. Where it does not fit, the node gets the nearest value and
-// the sentence that says so is returned.
-std::optional<std::string> read_number(std::string_view number, Node& node);
+// Makes `node` the number that is written there. Fails if the number does not fit, and then gives the node
+// the nearest value.
+std::expected<void, std::string> read_number(std::string_view number, Node& node);
 
 // The text with every number but short whole ones replaced by a 1 and blanks: of the same length and as good
 // a JSON as before, but with no number that the library could stop at.

@@ -1,6 +1,7 @@
 #include "io/import/project_folder.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <filesystem>
 #include <map>
 #include <set>
@@ -168,7 +169,7 @@ std::optional<SourceProject> source_project_of(const std::string& file, std::str
   return project("CDK", "npx cdk synth --quiet" + options);
 }
 
-ProjectFolder scan_project_folder(const std::string& folder) {
+std::expected<ProjectFolder, std::string> scan_project_folder(const std::string& folder) {
   static const std::set<std::string> extensions{".json", ".yaml", ".yml", ".template", ".cfn", ".tf"};
   constexpr std::uintmax_t kLargestScanned = std::uintmax_t{256} << 20;
   ProjectFolder found;
@@ -177,6 +178,7 @@ ProjectFolder scan_project_folder(const std::string& folder) {
   std::error_code failed, unknown;
   std::vector<std::string> fragments;
   const std::set<fs::path> files = files_below(folder, found.unread, failed);
+  if (failed) return std::unexpected(failed.message());
   for (const fs::path& file : files) {
     if (!(is_serverless_script(file) || extensions.contains(lower_case(file.extension().string()))) ||
         fs::file_size(file, unknown) > kLargestScanned)
@@ -209,7 +211,6 @@ ProjectFolder scan_project_folder(const std::string& folder) {
   if (found.files.empty() && found.sources.empty()) found.sources = unconfigured_cdk_projects(files);
   found.unread.insert(found.unread.end(), fragments.begin(), fragments.end());
   std::sort(found.unread.begin(), found.unread.end());
-  if (failed) found.error = failed.message();
   return found;
 }
 

@@ -2,6 +2,7 @@
 // process first. Nothing here runs a tool.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,8 +24,8 @@ struct ProjectFolder {
   std::vector<std::string> files;      // that look like templates, plans or states
   std::vector<SourceProject> sources;  // whose output is not among the files
   std::vector<std::string> unread;     // folders and files that may have a template, but were skipped
-  std::string error;                   // why a part of the folder cannot be read
 };
-ProjectFolder scan_project_folder(const std::string& folder);
+// Fails with the reason if a part of the folder cannot be read.
+std::expected<ProjectFolder, std::string> scan_project_folder(const std::string& folder);
 
 }  // namespace ackboard::infra

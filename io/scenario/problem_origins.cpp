@@ -299,8 +299,8 @@ Node changed(const Node& base, const Node& patch, std::span<const Setting> setti
              std::vector<Problem>& problems) {
   Node document = merge_patch(with_keys_of_new_kinds(base, patch), patch);
   for (const auto& [path, text] : settings) {
-    if (auto problem = set_text(document, current_path(document, path), text))
-      problems.push_back(std::move(*problem));
+    if (auto set = set_text(document, current_path(document, path), text); !set)
+      problems.push_back(std::move(set.error()));
     WrittenKeys().standardize(document, problems);
   }
   add_more_faults(document);

@@ -109,15 +109,16 @@ class ScenarioReader {
     for (const auto& [path, text] : options_.set) {
       const std::string_view first = std::string_view(path).substr(0, path.find('.'));
       if (is_one_of(variable_members(), first)) continue;
-      auto problem = is_one_of(scenario_members(), first) ? unknown_variant(path) : unknown_path(path, first);
-      if (!problem) problem = set_text(root_, current_path(root_, path), text);
+      auto set = is_one_of(scenario_members(), first) ? check_variant_in_path(path)
+                                                      : std::unexpected(unknown_path(path, first));
+      if (set) set = set_text(root_, current_path(root_, path), text);
       keys.standardize(root_, problems);
-      if (problem) problems.push_back(std::move(*problem));
+      if (!set) problems.push_back(std::move(set.error()));
     }
   }
 
   // Most who name a part mean one of its parameters.
-  [[nodiscard]] std::optional<Problem> unknown_path(const std::string& path, std::string_view first) const {
+  [[nodiscard]] Problem unknown_path(const std::string& path, std::string_view first) const {
     const Node* board = root_.find("board");
     if (board != nullptr && board->find(first) != nullptr) {
       return Problem{{},
@@ -133,20 +134,20 @@ class ScenarioReader {
                    nearest_name(first, scenario_members())};
   }
 
-  // A variant may be set as a whole; something within one is set in a variant that is there.
-  [[nodiscard]] std::optional<Problem> unknown_variant(std::string_view path) const {
+  // Fails if the path leads into a variant that does not exist. A new variant may be set as a whole.
+  [[nodiscard]] std::expected<void, Problem> check_variant_in_path(std::string_view path) const {
     constexpr std::string_view kWay = "variants.";
-    if (!path.starts_with(kWay)) return std::nullopt;
+    if (!path.starts_with(kWay)) return {};
     const std::string_view rest = path.substr(kWay.size());
     const std::size_t dot = rest.find('.');
-    if (dot == std::string_view::npos) return std::nullopt;
+    if (dot == std::string_view::npos) return {};
     const std::string_view name = rest.substr(0, dot);
     std::vector<std::string_view> names;
     if (const Node* variants = root_.find("variants")) {
       for (const Member& member : variants->members) names.push_back(member.name);
     }
-    if (is_one_of(names, name)) return std::nullopt;
-    return no_variant(std::string(path), name, names);
+    if (is_one_of(names, name)) return {};
+    return std::unexpected(no_variant(std::string(path), name, names));
   }
 
   static Problem no_variant(std::string path, std::string_view name,

@@ -207,7 +207,7 @@ Node with_keys_of_new_kinds(Node base, const Node& patch) {
 std::string current_path(const Node& scenario, const std::string& path) {
   // A document that has only this path shows in which scope it ends.
   Node probe = empty_node(Node::Kind::object);
-  if (set_path(probe, path, {})) return path;
+  if (!set_path(probe, path, {})) return path;
   std::string current = path;
   visit_scopes(probe, "", kinds_of_parts(scenario), [&](Node&, NameScope scope, const std::string& owner) {
     if (owner == path.substr(0, path.rfind('.'))) current = current_name(path, scope);

@@ -1,6 +1,7 @@
 #include "levels/level/answer_input.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <utility>
 
 #include "io/text/quoted_text.hpp"
@@ -40,45 +41,47 @@ InputError unknown_level_error(const std::string& level) {
                         nearest_level(level));
 }
 
-std::optional<InputError> error_of_level(const std::string& level) {
+std::expected<void, InputError> check_level_name(const std::string& level) {
   if (level.empty())
-    return argument_error("--level is missing: a board file needs the name or number of its level");
-  return levels_known_as(level).empty() ? std::optional(unknown_level_error(level)) : std::nullopt;
+    return std::unexpected(
+        argument_error("--level is missing: a board file needs the name or number of its level"));
+  if (levels_known_as(level).empty()) return std::unexpected(unknown_level_error(level));
+  return {};
 }
 
-ReadAnswerInput read_answer_code(const std::string& given, const std::string& level) {
+std::expected<AnswerInput, InputError> read_answer_code(const std::string& given, const std::string& level) {
   const std::string code = without_blanks_around(given);
   if (!looks_like_code(code)) {
     const std::string sentence = "This is neither an existing file nor a board code. A code begins with " +
                                  in_quotes(kCodeStart) + ".";
-    return {.error = {{{{}, "", sentence, ""}}, given, given}};
+    return std::unexpected(InputError{{{{}, "", sentence, ""}}, given, given});
   }
-  DecodedBoard decoded = decode_board(code);
-  if (!decoded.level) return {.error = argument_error(decoded.fault)};
+  auto decoded = decode_board(code);
+  if (!decoded) return std::unexpected(argument_error(decoded.error()));
   if (!level.empty()) {
     const std::vector<Level> levels = levels_known_as(level);
-    if (levels.empty()) return {.error = unknown_level_error(level)};
+    if (levels.empty()) return std::unexpected(unknown_level_error(level));
     // A code without changes fits every level that ever had its name.
     const auto meant = std::find_if(levels.begin(), levels.end(), [&](const Level& each) {
-      return each.name == decoded.level->name ||
-             (decoded.changes.empty() && each.original_name == decoded.level->name);
+      return each.name == decoded->level.name ||
+             (decoded->changes.empty() && each.original_name == decoded->level.name);
     });
     if (meant == levels.end())
-      return {.error = argument_error("the code belongs to the level " + decoded.level->name + ", not to " +
-                                      level)};
-    decoded.level = *meant;
+      return std::unexpected(
+          argument_error("the code belongs to the level " + decoded->level.name + ", not to " + level));
+    decoded->level = *meant;
   }
-  ReadAnswer answer{std::nullopt, std::move(decoded.changes), {}};
-  answer.variant = variant_with(*decoded.level, answer.changes, answer.problems);
-  if (!answer.variant) return {.error = {answer.problems, code, "the code"}};
-  return {AnswerInput{std::move(*decoded.level), std::move(answer), true}};
+  ReadAnswer answer{std::nullopt, std::move(decoded->changes), {}};
+  answer.variant = variant_with(decoded->level, answer.changes, answer.problems);
+  if (!answer.variant) return std::unexpected(InputError{answer.problems, code, "the code"});
+  return AnswerInput{std::move(decoded->level), std::move(answer), true};
 }
 
-ReadAnswerInput read_answer_text(const std::string& file, const std::string& name, const std::string& text,
-                                 const std::string& level) {
+std::expected<AnswerInput, InputError> read_answer_text(const std::string& file, const std::string& name,
+                                                        const std::string& text, const std::string& level) {
   AnswerInput input = answer_to_one_of(levels_known_as(level), text);
-  if (!input.answer.variant) return {.error = {input.answer.problems, file, name, text}};
-  return {std::move(input)};
+  if (!input.answer.variant) return std::unexpected(InputError{input.answer.problems, file, name, text});
+  return input;
 }
 
 }  // namespace ackboard

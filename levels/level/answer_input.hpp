@@ -1,7 +1,7 @@
 // Reads a board for a level, from a code or from the text of a scenario.
 #pragma once
 
-#include <optional>
+#include <expected>
 #include <string>
 
 #include "io/scenario/scenario_file.hpp"
@@ -16,22 +16,17 @@ struct AnswerInput {
   bool is_code = false;  // it was given as a code
 };
 
-struct ReadAnswerInput {
-  std::optional<AnswerInput> input{};
-  InputError error{};  // if there is no input
-};
-
 // For a name or number for which levels_known_as() finds nothing.
 InputError unknown_level_error(const std::string& level);
-// Why a board file cannot be for `level`, which may be empty.
-std::optional<InputError> error_of_level(const std::string& level);
+// Fails unless `level` names a level, which a board file needs.
+std::expected<void, InputError> check_level_name(const std::string& level);
 
 // `level` may be empty, because a code names its level. The code may have blanks around it.
-ReadAnswerInput read_answer_code(const std::string& code, const std::string& level);
+std::expected<AnswerInput, InputError> read_answer_code(const std::string& code, const std::string& level);
 
 // The board goes to the first of levels_known_as() that accepts it. `file` is a path or "-", and `name` is
-// for people. Precondition: error_of_level() finds nothing.
-ReadAnswerInput read_answer_text(const std::string& file, const std::string& name, const std::string& text,
-                                 const std::string& level);
+// for people. Precondition: check_level_name() succeeds.
+std::expected<AnswerInput, InputError> read_answer_text(const std::string& file, const std::string& name,
+                                                        const std::string& text, const std::string& level);
 
 }  // namespace ackboard

@@ -4,6 +4,7 @@
 #include <xxhash.h>
 
 #include <algorithm>
+#include <expected>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -169,8 +170,6 @@ std::optional<Changes> changes_of(const Level& level, const Json& values) {
   return known == values.size() ? std::optional(std::move(changes)) : std::nullopt;
 }
 
-DecodedBoard failed(std::string fault) { return {std::nullopt, {}, std::move(fault)}; }
-
 }  // namespace
 
 bool looks_like_code(std::string_view text) {
@@ -195,27 +194,27 @@ std::string board_code(const Level& level, const Changes& changes) {
   return std::string(kCodeStart) + base64url(bytes);
 }
 
-DecodedBoard decode_board(std::string_view code) {
+std::expected<DecodedBoard, std::string> decode_board(std::string_view code) {
   if (!code.starts_with(kCodeStart)) {
     const bool other_version = looks_like_code(code) && code.starts_with("AB");
-    return failed(say(
+    return std::unexpected(say(
         other_version ? later("This is a code of another version; this one reads codes that begin with {1}.")
                       : later("This is not a code: a board's code begins with {1} in capitals."),
         {in_quotes(kCodeStart)}));
   }
-  if (code.size() > kLongestCode) return failed(say("The code is longer than any board's."));
+  if (code.size() > kLongestCode) return std::unexpected(say("The code is longer than any board's."));
   const std::optional<Json> payload = payload_of(code);
-  if (!payload) return failed(say(kDamaged));
+  if (!payload) return std::unexpected(say(kDamaged));
   const auto& name = (*payload)[0].get_ref<const std::string&>();
   std::vector<Level> levels = levels_known_as(name);
-  if (levels.empty()) return failed(say("There is no level named {1}.", {in_quotes(name)}));
+  if (levels.empty()) return std::unexpected(say("There is no level named {1}.", {in_quotes(name)}));
   for (Level& level : levels) {
     std::optional<Changes> changes = changes_of(level, (*payload)[1]);
     if (!changes) continue;
-    if (board_code(level, *changes) != code) return failed(say(kDamaged));
-    return {std::move(level), std::move(*changes), {}};
+    if (board_code(level, *changes) != code) return std::unexpected(say(kDamaged));
+    return DecodedBoard{std::move(level), std::move(*changes)};
   }
-  return failed(say("The code changes what cannot be changed on the level {1}.", {in_quotes(name)}));
+  return std::unexpected(say("The code changes what cannot be changed on the level {1}.", {in_quotes(name)}));
 }
 
 }  // namespace ackboard

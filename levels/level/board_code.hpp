@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <span>
 #include <string>
@@ -36,13 +37,12 @@ bool looks_like_code(std::string_view text);
 std::string board_code(const Level& level, const Changes& changes);
 
 struct DecodedBoard {
-  std::optional<Level> level;  // both are there, or the fault
+  Level level;
   Changes changes;
-  std::string fault;  // a sentence: what is wrong with the code
 };
 
-// Never throws on bad input. The level is the first of levels_known_as() the code's name
-// that allows its changes.
-DecodedBoard decode_board(std::string_view code);
+// Fails with a sentence about the code, and never throws on bad input. The level is the first of
+// levels_known_as() the code's name that allows its changes.
+std::expected<DecodedBoard, std::string> decode_board(std::string_view code);
 
 }  // namespace ackboard

@@ -1,6 +1,8 @@
 #include "levels/level/changes.hpp"
 
 #include <algorithm>
+#include <expected>
+#include <tuple>
 #include <utility>
 
 #include "io/document/node_edit.hpp"
@@ -33,22 +35,22 @@ std::string shown(const ParamSpec& spec, const Value& value) {
   return text.empty() ? say("nothing") : text;
 }
 
-std::string refused_choice(const ChangeRule& rule, const Value& value) {
+std::expected<void, std::string> check_allowed_choice(const ChangeRule& rule, const Value& value) {
   for (const Value& allowed : rule.one_of) {
     if (canonical(allowed) == value) return {};
   }
   std::vector<std::string> allowed;
   for (const Value& each : rule.one_of) allowed.push_back(shown(*rule.spec, each));
-  return say("This level allows {1}.", {alternatives(allowed)});
+  return std::unexpected(say("This level allows {1}.", {alternatives(allowed)}));
 }
 
-std::string refused_steps(const ChangeRule& rule, const Handler& handler) {
+std::expected<void, std::string> check_allowed_steps(const ChangeRule& rule, const Handler& handler) {
   for (const HandlerStep& step : handler.steps) {
     if (std::find(rule.steps.begin(), rule.steps.end(), step) != rule.steps.end()) continue;
     std::vector<std::string> allowed;
     for (const HandlerStep& each : rule.steps) allowed.push_back(handler_step_text(each));
-    return say("The step {1} cannot be used on this level; expected {2}.",
-               {handler_step_text(step), alternatives(allowed)});
+    return std::unexpected(say("The step {1} cannot be used on this level; expected {2}.",
+                               {handler_step_text(step), alternatives(allowed)}));
   }
   return {};
 }
@@ -102,14 +104,15 @@ bool has_parts_of(const Level& level, const Node& board) {
                      [&](const Member& part) { return board.find(part.name) != nullptr; });
 }
 
-std::string refusal(const ChangeRule& rule, const Value& value) {
+std::expected<void, std::string> check_allowed(const ChangeRule& rule, const Value& value) {
   if (rule.is_range) {
     const std::string range = range_words(rule);
-    return range.empty() || is_in_range(rule, value) ? "" : say("This level allows {1}.", {range});
+    if (range.empty() || is_in_range(rule, value)) return {};
+    return std::unexpected(say("This level allows {1}.", {range}));
   }
   const auto* handler = std::get_if<Handler>(&value);
   const bool is_built = !rule.steps.empty() && handler != nullptr;
-  return is_built ? refused_steps(rule, *handler) : refused_choice(rule, canonical(value));
+  return is_built ? check_allowed_steps(rule, *handler) : check_allowed_choice(rule, canonical(value));
 }
 
 Changes changes_between(const Level& level, const Board& board) {
@@ -133,7 +136,7 @@ Node document_with(const Level& level, const Changes& changes) {
       Node value = rule.spec->type == ParamType::handler
                        ? written_handler(document, rule.part, std::get<Handler>(change.value).steps)
                        : value_node(*rule.spec, change.value);
-      (void)set_path(document, rule.path, std::move(value));
+      std::ignore = set_path(document, rule.path, std::move(value));
     }
   }
   return document;

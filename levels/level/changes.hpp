@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <optional>
 #include <string>
 #include <vector>
@@ -30,8 +31,8 @@ Value canonical(Value value);
 // A setting's value as a player reads it. An unset parameter is shown by its effect, such as "never".
 std::string setting_text(const ParamSpec& spec, const Value& value);
 
-// What is wrong with a value under a rule: a sentence; empty if it is allowed.
-std::string refusal(const ChangeRule& rule, const Value& value);
+// Fails with a sentence for the player if the rule does not allow the value.
+std::expected<void, std::string> check_allowed(const ChangeRule& rule, const Value& value);
 
 // What a rule with a range allows: "1 to 10", "at least 1 s". Empty if it has no bounds of its own.
 std::string range_words(const ChangeRule& rule);

@@ -127,7 +127,7 @@ bool is_alike(const Level& level, HandlerStep here, const Level& other, HandlerS
 std::optional<Value> borrowed_handler(const Level& level, const ChangeRule& rule, const Level& other,
                                       const Handler& handler) {
   if (rule.steps.empty()) {
-    if (refusal(rule, handler).empty()) return handler;
+    if (check_allowed(rule, handler)) return handler;
     return std::nullopt;
   }
   Handler borrowed;

@@ -128,8 +128,7 @@ class OffenceFinder {
     const auto rule =
         std::find_if(rules.begin(), rules.end(), [&](const ChangeRule& each) { return each.path == path; });
     if (rule != rules.end()) {
-      std::string sentence = refusal(*rule, value);
-      if (!sentence.empty()) complain(path, std::move(sentence));
+      if (auto checked = check_allowed(*rule, value); !checked) complain(path, std::move(checked.error()));
       return;
     }
     const std::string text = value_text(spec, owned);

@@ -108,8 +108,8 @@ class Prover {
     for (const ChangeRule& rule : level_.lesson.may_change) {
       const Board& board = level_.untouched.board;
       const Value value = rule.spec->get(board.parts[index(*board.find_part(rule.part))].params);
-      const std::string refused = refusal(rule, value);
-      if (!refused.empty()) objection += (objection.empty() ? "" : " ") + rule.path + ": " + refused;
+      if (const auto checked = check_allowed(rule, value); !checked)
+        objection += (objection.empty() ? "" : " ") + rule.path + ": " + checked.error();
     }
     claim("the starting values are among the allowed values", std::move(objection));
   }

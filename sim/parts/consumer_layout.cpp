@@ -1,6 +1,7 @@
 // How a consumer stands on its board: whom its steps ask, which effects its jobs are to have, and what of
 // that does not fit.
 #include <algorithm>
+#include <expected>
 #include <string>
 #include <utility>
 
@@ -302,23 +303,25 @@ void lay_out_steps(Board& board, PartId id, const Handler& list) {
   }
 }
 
-// Returns null if the step can run where it stands.
-const char* why_misplaced(const Board& board, const Part& part, const StatedStep& each) {
+// Fails if the step cannot run where it stands.
+std::expected<void, const char*> check_step_place(const Board& board, const Part& part,
+                                                  const StatedStep& each) {
   const StepRole role = each.step.kind->role;
   if (role != StepRole::calls && each.step.key == KeyOf::none)
-    return "step {1}, `{2}`, needs a key to detect duplicates";
+    return std::unexpected("step {1}, `{2}`, needs a key to detect duplicates");
   if (each.is_giving_up && role == StepRole::acknowledges)
-    return "step {1}, `{2}`, cannot run here: `on_failure` settles the delivery after this list";
+    return std::unexpected(
+        "step {1}, `{2}`, cannot run here: `on_failure` settles the delivery after this list");
   if (each.is_giving_up &&
       (role == StepRole::custom || role == StepRole::saves || role == StepRole::stores_offset))
-    return "step {1}, `{2}`, can run only in the handler";
-  if (role != StepRole::stores_offset || part.links.empty()) return nullptr;
+    return std::unexpected("step {1}, `{2}`, can run only in the handler");
+  if (role != StepRole::stores_offset || part.links.empty()) return {};
   const auto* broker = std::any_cast<BrokerParams>(&server_of(board, part.links.front()).params);
   if (broker != nullptr && !kind_of_queues(*broker).has_positions)
-    return R"(step {1}, `{2}`, needs offsets, so a broker with "redelivery": "offset")";
-  return link_of_step(board, part, each.step) == kNoLink
-             ? "step {1}, `{2}`, has no store: link this part to one that supports it"
-             : nullptr;
+    return std::unexpected(R"(step {1}, `{2}`, needs offsets, so a broker with "redelivery": "offset")");
+  if (link_of_step(board, part, each.step) == kNoLink)
+    return std::unexpected("step {1}, `{2}`, has no store: link this part to one that supports it");
+  return {};
 }
 
 void check_steps(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
@@ -338,9 +341,10 @@ void check_steps(const Board& board, PartId id, std::vector<PartKind::Complaint>
   std::size_t steps = 0;
   for (const StatedStep& each : stated_steps(part)) {
     check_asked(board, part, each, complaints);
-    if (const char* why = why_misplaced(board, part, each))
+    if (const auto checked = check_step_place(board, part, each); !checked)
       complaints.push_back(
-          {each.list(), {why, {std::to_string(each.place + 1), std::string(each.step.kind->name)}}});
+          {each.list(),
+           {checked.error(), {std::to_string(each.place + 1), std::string(each.step.kind->name)}}});
     steps += 1 + std::size_t{!each.step.if_true.empty()} + std::size_t{!each.step.unless.empty()};
   }
   if (steps > kMostSteps && params.handler.steps.size() <= kMostSteps)

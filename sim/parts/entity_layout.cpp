@@ -1,6 +1,7 @@
 #include "sim/parts/entity_layout.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <string>
 
 #include "sim/parts/effect_layout.hpp"
@@ -112,29 +113,31 @@ void lay_out_reads(Board& board, Part& consumer) {
   if (last > 0 || board.tests_newer) board.read_columns = std::max(board.read_columns, last + 1U);
 }
 
-// Empty if the step can run.
-Sentence why_lacks_entity(const Board& board, const Part& consumer, const BoardStep& step) {
+// Fails if the step needs a version or an entity that it does not have.
+std::expected<void, Sentence> check_entity_of_step(const Board& board, const Part& consumer,
+                                                   const BoardStep& step) {
   const auto is_conditional = [](const BoardStep& each) { return each.only_if_newer; };
   if (step.condition.on == Condition::On::newer && std::none_of(consumer.steps.data(), &step, is_conditional))
-    return R"(tests `newer`, which needs a write with "only_if": "newer" before it)";
+    return std::unexpected(R"(tests `newer`, which needs a write with "only_if": "newer" before it)");
   if (step.key != KeyOf::entity || !step.kind->follows.empty()) return {};
   for (const Part& users : board.parts) {
     if (users.role == Role::publisher && users.entities == 0 &&
         board.origin_of(users) == board.origin_of(consumer))
-      return {R"(has the key `entity`, but the jobs of `{1}` have none; set "entities" on that producer)",
-              {users.drafted}};
+      return std::unexpected(Sentence{
+          R"(has the key `entity`, but the jobs of `{1}` have none; set "entities" on that producer)",
+          {users.drafted}});
   }
   return {};
 }
 
 void check_entity_steps(const Board& board, const Part& consumer, std::vector<BoardProblem>& problems) {
   for (const BoardStep& step : consumer.steps) {
-    Sentence why = why_lacks_entity(board, consumer, step);
-    if (why.empty()) continue;
+    auto checked = check_entity_of_step(board, consumer, step);
+    if (checked) continue;
     const StatedStep stated = stated_step(consumer, step);
     problems.push_back(
         {"board." + consumer.drafted + '.' + std::string(stated.list()) + '.' + std::to_string(stated.place),
-         std::move(why)});
+         std::move(checked.error())});
   }
 }
 

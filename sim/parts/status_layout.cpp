@@ -1,6 +1,7 @@
 #include "sim/parts/status_layout.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <set>
 #include <string>
 
@@ -24,19 +25,23 @@ std::vector<std::string> status_names(const std::vector<Effect>& effects) {
   return names;
 }
 
-// Empty if the step, which has an effect, fits the statuses of its jobs.
-Sentence why_misuses_status(const Board& board, const Part& worker, const HandlerStep& step) {
+// Fails if the step, which has an effect, does not fit the statuses of its jobs.
+std::expected<void, Sentence> check_status_of_step(const Board& board, const Part& worker,
+                                                   const HandlerStep& step) {
   const std::vector<Effect>& effects = board.effects_of(worker);
   const Effect own = effect_of_step(board, worker, step);
   if (find_status(effects, own.name) == effects.end()) return {};
   if (!step.undoes.empty())
-    return {"undoes `{1}`, which is a status; write another status instead", {own.name}};
+    return std::unexpected(
+        Sentence{"undoes `{1}`, which is a status; write another status instead", {own.name}});
   if (!own.is_status)
-    return {"applies the effect `{1}`, which is also a status; rename one of them", {own.name}};
+    return std::unexpected(
+        Sentence{"applies the effect `{1}`, which is also a status; rename one of them", {own.name}});
   const PartId holder = find_status(effects, kFirstStatus)->holder;
   if (own.holder == holder) return {};
-  return {"writes the status at `{1}`, but another step writes it at `{2}`; link the workers to one database",
-          {board.parts[index(own.holder)].drafted, board.parts[index(holder)].drafted}};
+  return std::unexpected(Sentence{
+      "writes the status at `{1}`, but another step writes it at `{2}`; link the workers to one database",
+      {board.parts[index(own.holder)].drafted, board.parts[index(holder)].drafted}});
 }
 
 void resolve_guard(const Board& board, const Part& worker, BoardStep& step,
@@ -44,8 +49,8 @@ void resolve_guard(const Board& board, const Part& worker, BoardStep& step,
   const StatedStep stated = stated_step(worker, step);
   const std::string path =
       "board." + worker.drafted + '.' + std::string(stated.list()) + '.' + std::to_string(stated.place);
-  if (Sentence why = why_misuses_status(board, worker, stated.step); !why.empty())
-    problems.push_back({path, std::move(why)});
+  if (auto checked = check_status_of_step(board, worker, stated.step); !checked)
+    problems.push_back({path, std::move(checked.error())});
   const std::vector<Effect>& effects = board.effects_of(worker);
   for (const std::string& name : stated.step.from) {
     const auto found = find_status(effects, name);

@@ -37,7 +37,7 @@ Goal at_most(Duration limit, std::string_view measure = "completion_time") {
 
 std::optional<Variant> changed(Variant variant, const Settings& settings) {
   Node patch = empty_node(Node::Kind::object);
-  for (const auto& [path, value] : settings) REQUIRE_FALSE(set_text(patch, path, value));
+  for (const auto& [path, value] : settings) REQUIRE(set_text(patch, path, value));
   variant.document = merge_patch(variant.document, patch);
   return reread(std::move(variant));
 }

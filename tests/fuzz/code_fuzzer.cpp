@@ -40,7 +40,7 @@ Changes some_changes(Dealer& dealer, const Level& level, const BoardDraft& draft
     for (int tries = 0; tries < 8; ++tries) {
       Value value = allowed.one_of.empty() ? dealer.value(*allowed.spec, draft)
                                            : allowed.one_of[dealer.below(allowed.one_of.size())];
-      if (!refusal(allowed, value).empty() && !dealer.rarely(50)) continue;
+      if (!check_allowed(allowed, value) && !dealer.rarely(50)) continue;
       changes.push_back({rule, canonical(std::move(value))});
       break;
     }
@@ -74,16 +74,16 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (is_spoiled) code = spoiled(dealer, code);
   note_input(level.name + ": " + code);
 
-  const DecodedBoard decoded = decode_board(code);
-  if (decoded.level.has_value() == !decoded.fault.empty()) fail("a board and a fault, or neither");
-  count_input(decoded.level.has_value());
-  if (!decoded.level) return 0;
-  if (board_code(*decoded.level, decoded.changes) != code) fail("a board with two codes");
-  if (!is_spoiled && !(decoded.changes == changes)) fail("another board comes back");
+  const auto decoded = decode_board(code);
+  if (!decoded && decoded.error().empty()) fail("neither a board nor an error");
+  count_input(decoded.has_value());
+  if (!decoded) return 0;
+  if (board_code(decoded->level, decoded->changes) != code) fail("a board with two codes");
+  if (!is_spoiled && !(decoded->changes == changes)) fail("another board comes back");
   problems.clear();
-  const std::optional<Variant> again = variant_with(*decoded.level, decoded.changes, problems);
+  const std::optional<Variant> again = variant_with(decoded->level, decoded->changes, problems);
   if (again.has_value() != problems.empty()) fail("a board with problems, or neither");
-  const bool is_its_own = !again || changes_between(*decoded.level, again->board) == decoded.changes;
+  const bool is_its_own = !again || changes_between(decoded->level, again->board) == decoded->changes;
   if (!is_its_own) fail("the code of another board makes this one too");
   return 0;
 }

@@ -142,8 +142,8 @@ TEST_CASE("an edit leaves no fault that names a missing replica, link, step or j
 
 TEST_CASE("a part cannot take a name that is used or that a file cannot have", "[player][editor]") {
   const Node board = board_with({});
-  for (const char* name : {"broker", "", "a.b", "a->b"}) CHECK_FALSE(why_not_part_name(board, name).empty());
-  CHECK(why_not_part_name(board, "order service").empty());
+  for (const char* name : {"broker", "", "a.b", "a->b"}) CHECK_FALSE(check_part_name(board, name));
+  CHECK(check_part_name(board, "order service"));
   CHECK(unused_part_name(board, *find_part_kind("worker")) == "worker-2");
 }
 
@@ -170,7 +170,7 @@ TEST_CASE("a variant stores only its differences, and shares the goals", "[playe
 TEST_CASE("a file opens unfinished only if the editor can correct it", "[player][editor]") {
   const auto opens = [](const char* path, const char* value) {
     Node board = board_with({});
-    REQUIRE_FALSE(set_text(board, path, value));
+    REQUIRE(set_text(board, path, value));
     return Session().open(document_text(board), {}).empty();
   };
   CHECK(opens("links", "[]"));

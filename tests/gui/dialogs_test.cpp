@@ -11,7 +11,7 @@ namespace {
 // Level 1 as a file: its text.
 std::string save_first_level(Driver& driver, const std::filesystem::path& file) {
   driver.open_bench();
-  REQUIRE(driver.player.session.save(file).empty());
+  REQUIRE(driver.player.session.save(file));
   return read_whole_file(file).value();
 }
 
@@ -57,8 +57,8 @@ TEST_CASE("edits of a file that were not saved are asked about before they would
   const auto other = folder.path() / "other.json";
   Driver driver;
   driver.open_bench();
-  REQUIRE(driver.player.session.save(file).empty());
-  REQUIRE(driver.player.session.save(other).empty());
+  REQUIRE(driver.player.session.save(file));
+  REQUIRE(driver.player.session.save(other));
   const std::string before = read_whole_file(file).value();
   driver.player.open_file(file);
   driver.frames(3);
@@ -165,7 +165,7 @@ TEST_CASE("saving under another name starts from the path of what is open, whate
   const auto bad = folder.path() / "bad.json";
   Driver driver;
   driver.open_bench();
-  REQUIRE(driver.player.session.save(good).empty());
+  REQUIRE(driver.player.session.save(good));
   REQUIRE(write_whole_file(bad, "{", FileKind::own));
   driver.player.open_file(good);
   driver.frames(3);

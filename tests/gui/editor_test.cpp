@@ -101,8 +101,7 @@ class User {
     if (folder == nullptr) return;
     const int width = static_cast<int>(size_.x);
     CHECK(write_picture(player, width, static_cast<int>(size_.y),
-                        folder + ("/" + std::to_string(width) + "-" + name + ".png"))
-              .empty());
+                        folder + ("/" + std::to_string(width) + "-" + name + ".png")));
     player.fonts_are_old = true;
     driver.frames(2);
   }

@@ -114,7 +114,7 @@ TEST_CASE("whenever the player is killed, the progress on the disk is whole", "[
       std::ignore = write_whole_file(file, progress_text(some_progress(1 + at % 40)), FileKind::own);
     });
     ProgressFile read(file);
-    CHECK(read.load().empty());
+    CHECK(read.load());
     CHECK_FALSE(read.progress.levels.empty());
   }
 }
@@ -122,12 +122,12 @@ TEST_CASE("whenever the player is killed, the progress on the disk is whole", "[
 TEST_CASE("whenever the player is killed, the settings on the disk are whole", "[player][files]") {
   const TemporaryFolder folder;
   const auto file = folder.path() / "player.conf";
-  REQUIRE(write_settings(file, Settings{}).empty());
+  REQUIRE(write_settings(file, Settings{}));
   for (int round = 0; round < 10; ++round) {
     save_until_killed(std::chrono::microseconds(500 + round * 700), [&](int at) {
       Settings settings;
       settings.theme = at % 2 == 0 ? "light" : "high-contrast";
-      write_settings(file, settings);
+      std::ignore = write_settings(file, settings);
     });
     CHECK(read_settings(file).complaints.empty());
   }
@@ -146,7 +146,7 @@ TEST_CASE("a player that is told to end leaves no temporary file behind", "[play
     const auto files = std::filesystem::directory_iterator(folder.path());
     REQUIRE(std::distance(begin(files), end(files)) <= 1);
   }
-  CHECK(ProgressFile(file).load().empty());
+  CHECK(ProgressFile(file).load());
 }
 
 TEST_CASE("settings, progress and scenarios are saved where a link points, with their rights",
@@ -155,7 +155,7 @@ TEST_CASE("settings, progress and scenarios are saved where a link points, with 
   const auto kept = folder.path() / "repository";
   Driver driver;
   driver.open_bench();
-  REQUIRE(driver.player.session.save(folder.path() / "scenario.json").empty());
+  REQUIRE(driver.player.session.save(folder.path() / "scenario.json"));
   for (const char* name : {"player.conf", "progress.json", "mine.json"}) {
     const std::string text = std::string(name) == "progress.json" ? progress_text({})
                              : std::string(name) == "mine.json"
@@ -168,9 +168,9 @@ TEST_CASE("settings, progress and scenarios are saved where a link points, with 
   driver.player.load(folder.path(), folder.path());
   driver.letter('T');
   driver.player.progress.progress = some_progress(1);
-  CHECK(driver.player.progress.save().empty());
+  CHECK(driver.player.progress.save());
   driver.letter('I');
-  CHECK(driver.player.session.save(folder.path() / "mine.json").empty());
+  CHECK(driver.player.session.save(folder.path() / "mine.json"));
   for (const char* name : {"player.conf", "progress.json", "mine.json"}) {
     INFO(name);
     CHECK(std::filesystem::is_symlink(folder.path() / name));
@@ -187,8 +187,8 @@ TEST_CASE("damaged progress behind a link is set aside where it lies, and the li
   write_plainly(folder.path() / "repository/progress.json", "{");
   std::filesystem::create_symlink("repository/progress.json", folder.path() / "progress.json");
   ProgressFile progress(folder.path() / "progress.json");
-  CHECK(progress.load().find("damaged") != std::string::npos);
-  CHECK(progress.save().empty());
+  CHECK(progress.load().error_or({}).find("damaged") != std::string::npos);
+  CHECK(progress.save());
   CHECK(std::filesystem::is_symlink(folder.path() / "progress.json"));
   CHECK(read_whole_file(folder.path() / "repository/progress.json.damaged-1") == "{");
   CHECK(parse_progress(read_whole_file(folder.path() / "repository/progress.json").value()));
@@ -201,11 +201,11 @@ TEST_CASE("damaged progress is kept under another name and told, never overwritt
     const auto file = folder.path() / "progress.json";
     write_plainly(file, text);
     ProgressFile first(file);
-    const std::string told = first.load();
+    const std::string told = first.load().error_or({});
     CHECK(told.find("damaged") != std::string::npos);
-    CHECK(first.save().empty());
+    CHECK(first.save());
     CHECK(read_whole_file(file.string() + ".damaged-1") == std::string(text));
-    CHECK(ProgressFile(file).load().empty());
+    CHECK(ProgressFile(file).load());
   }
 }
 
@@ -216,8 +216,8 @@ TEST_CASE("progress of a later version is kept under another name, also twice", 
     const std::string text = "{\"version\": 2, \"levels\": [\"" + std::string(name) + "\"]}";
     write_plainly(file, text);
     ProgressFile progress(file);
-    CHECK(progress.load().find("later version") != std::string::npos);
-    CHECK(progress.save().empty());
+    CHECK(progress.load().error_or({}).find("later version") != std::string::npos);
+    CHECK(progress.save());
     CHECK(read_whole_file(file.string() + name) == text);
   }
 }
@@ -226,17 +226,17 @@ TEST_CASE("stars that another player wrote in the meantime are kept", "[player][
   const TemporaryFolder folder;
   const auto file = folder.path() / "progress.json";
   ProgressFile first(file), second(file);
-  REQUIRE(first.load().empty());
-  REQUIRE(second.load().empty());
+  REQUIRE(first.load());
+  REQUIRE(second.load());
   Stars goals;
   goals[Star::goals] = true;
   add(second.progress.levels["charged-once"], goals, {"code", 12, 5});
-  REQUIRE(second.save().empty());
+  REQUIRE(second.save());
   add(first.progress.levels["delivered-twice"], goals, {"other", 12, 5});
   first.progress.levels["delivered-twice"].predicted = 1;
-  REQUIRE(first.save().empty());
+  REQUIRE(first.save());
   ProgressFile third(file);
-  REQUIRE(third.load().empty());
+  REQUIRE(third.load());
   CHECK(third.progress.levels.at("charged-once").stars[Star::goals]);
   CHECK(third.progress.levels.at("charged-once").best[0]->code == "code");
   CHECK(third.progress.levels.at("delivered-twice").stars[Star::goals]);
@@ -249,9 +249,9 @@ TEST_CASE("progress of a later version that appears while the player runs is set
   const auto file = folder.path() / "progress.json";
   const std::string later = R"({"version": 7, "levels": {}})";
   ProgressFile progress(file);
-  REQUIRE(progress.load().empty());
+  REQUIRE(progress.load());
   REQUIRE(write_whole_file(file, later, FileKind::own));
-  CHECK(progress.save().find("was written by a later version") != std::string::npos);
+  CHECK(progress.save().error_or({}).find("was written by a later version") != std::string::npos);
   bool is_kept = false;
   for (const auto& entry : std::filesystem::directory_iterator(folder.path()))
     is_kept = is_kept || read_whole_file(entry.path()) == later;
@@ -342,12 +342,12 @@ TEST_CASE("a settings file with something wrong is kept under another name befor
 TEST_CASE("the command line says what to open and how", "[player][files]") {
   const auto read = read_command_line({"mini-board.json", "--at", "2.5s", "--variant", "id-check", "--size",
                                        "1280x720", "--scale", "1.5", "--theme", "light"});
-  REQUIRE(read.fault.empty());
-  CHECK(read.line.what == "mini-board.json");
-  CHECK(read.line.at == kStart + 2500ms);
-  CHECK(read.line.width == 1280);
-  CHECK(read.line.scale == 1.5);
-  CHECK(read_command_line({"--at", "break"}).line.at_break);
+  REQUIRE(read);
+  CHECK(read->what == "mini-board.json");
+  CHECK(read->at == kStart + 2500ms);
+  CHECK(read->width == 1280);
+  CHECK(read->scale == 1.5);
+  CHECK(read_command_line({"--at", "break"}).value().at_break);
 }
 
 TEST_CASE("the help names the cheat sheet and the ID check", "[player][files]") {
@@ -364,7 +364,7 @@ TEST_CASE("each wrong word of the command line gets a sentence", "[player][files
                                                                                      {"--screenshot", ""},
                                                                                      {"--nothing"},
                                                                                      {"a", "b"}}) {
-    CHECK_FALSE(read_command_line(words).fault.empty());
+    CHECK_FALSE(read_command_line(words).error_or({}).empty());
   }
 }
 

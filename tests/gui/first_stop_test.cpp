@@ -10,7 +10,7 @@ namespace ackboard::first_stop_test {
 TEST_CASE("a first launch shows 13 deliveries, and the switch replays them without a double charge",
           "[player][start]") {
   Driver driver(GENERATE(360.0F, 1280.0F), 720);
-  REQUIRE(driver.player.start({}).empty());
+  REQUIRE(driver.player.start({}));
   driver.frames(2);
   CHECK(driver.shows("0 payments applied"));
   const float off = driver.widget("show board 1").from.x;
@@ -33,7 +33,7 @@ TEST_CASE("a first launch shows 13 deliveries, and the switch replays them witho
 TEST_CASE("with reduced motion the switch shows its result at once", "[player][start]") {
   Driver driver;
   driver.player.system_reduces_motion = true;
-  REQUIRE(driver.player.start({}).empty());
+  REQUIRE(driver.player.start({}));
   for (const char* result : {"1 charged twice", "0 charged twice"}) {
     driver.frames(3);
     CHECK_FALSE(driver.player.moves());
@@ -59,7 +59,7 @@ TEST_CASE("the link to the first stop keeps its switch", "[player][start]") {
   CommandLine line;
   line.what = "start";
   line.variant = "id-check";
-  REQUIRE(driver.player.start(line).empty());
+  REQUIRE(driver.player.start(line));
   driver.key(Key::end);
   CHECK(driver.shows("0 charged twice"));
   CHECK(driver.player.link() == "?level=start&variant=id-check");
@@ -69,7 +69,7 @@ TEST_CASE("a later launch opens the map, which continues the path and folds the 
           "[player][start]") {
   Driver driver(GENERATE(360.0F, 1280.0F), 720);
   driver.player.progress.progress.levels["delivered-twice"].stars[Star::goals] = true;
-  REQUIRE(driver.player.start({}).empty());
+  REQUIRE(driver.player.start({}));
   driver.frames(3);
   CHECK(driver.shows("Continue: Charged once"));
   CHECK_FALSE(driver.sees("level 5"));

@@ -178,8 +178,7 @@ TEST_CASE("a half-typed value is in the saved file and in the link", "[player][k
   driver.click("users jobs");
   driver.type("7");
   driver.player.share();
-  CHECK(decode_scenario(ImGui::GetClipboardText()).shared.value().text.find(R"("jobs": 7)") !=
-        std::string::npos);
+  CHECK(decode_scenario(ImGui::GetClipboardText()).value().text.find(R"("jobs": 7)") != std::string::npos);
 }
 
 TEST_CASE("edits go into the text that was opened, which keeps its comments and its words",

@@ -90,16 +90,16 @@ TEST_CASE("the newer of two players' boards is kept, whoever saves last", "[play
   const TemporaryFolder folder;
   const auto file = folder.path() / "progress.json";
   ProgressFile first(file), second(file);
-  REQUIRE(first.load().empty());
-  REQUIRE(second.load().empty());
+  REQUIRE(first.load());
+  REQUIRE(second.load());
   LevelProgress& made = second.progress.levels["poison"];
   made.board = parse_document(R"({"broker": {}})").root;
   made.has_new_board = true;
-  REQUIRE(second.save().empty());
+  REQUIRE(second.save());
   first.progress.levels["two-hands"].predicted = 1;
-  REQUIRE(first.save().empty());
+  REQUIRE(first.save());
   ProgressFile third(file);
-  REQUIRE(third.load().empty());
+  REQUIRE(third.load());
   REQUIRE(third.progress.levels.at("poison").board);
   CHECK(third.progress.levels.at("poison").board->find("broker") != nullptr);
 }

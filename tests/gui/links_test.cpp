@@ -28,8 +28,8 @@ std::string forged(std::uint32_t size, const std::vector<std::uint8_t>& stream) 
 }
 
 bool is_refused_as(std::string_view code, std::string_view words) {
-  const DecodedScenario decoded = decode_scenario(code);
-  return !decoded.shared && decoded.error.find(words) != std::string::npos;
+  const auto decoded = decode_scenario(code);
+  return !decoded && decoded.error().find(words) != std::string::npos;
 }
 
 std::string noise(std::size_t size) {
@@ -46,7 +46,7 @@ TEST_CASE("every template fits into a link of 2,000 characters", "[player][links
     INFO(file.name);
     const std::string code = scenario_code({"a variant", std::string(file.text)}).value();
     CHECK(code.size() < 2000);
-    const SharedScenario shared = decode_scenario(code).shared.value();
+    const SharedScenario shared = decode_scenario(code).value();
     CHECK(shared.variant == "a variant");
     CHECK(shared.text == file.text);
   }
@@ -95,8 +95,8 @@ TEST_CASE("a link with a correct checksum cannot inflate beyond the limit", "[pl
   for (std::size_t at = 0; at < stream.size(); ++at) {
     std::vector<std::uint8_t> broken = stream;
     broken[at] ^= 0x14U;
-    const DecodedScenario decoded = decode_scenario(forged(301, broken));
-    CHECK((!decoded.shared || decoded.shared->variant.size() + decoded.shared->text.size() == 300));
+    const auto decoded = decode_scenario(forged(301, broken));
+    CHECK((!decoded || decoded->variant.size() + decoded->text.size() == 300));
   }
 }
 

@@ -87,8 +87,8 @@ void check_picture(Player& player, int width, int height, const std::string& nam
       std::filesystem::path(ACKBOARD_SOURCE_DIR) / "tests/gui/golden" / (name + ".png");
   const TemporaryFolder folder;
   const auto drawn = folder.path() / "drawn.png";
-  const std::string fault = write_picture(player, width, height, drawn);
-  if (!fault.empty()) SKIP_TEST("no picture can be drawn here: " << fault);
+  const auto written = write_picture(player, width, height, drawn);
+  if (!written) SKIP_TEST("no picture can be drawn here: " << written.error());
   if (std::getenv("ACKBOARD_APPROVE") != nullptr) {
     REQUIRE(hash_of_font() == kApprovedFont);
     std::filesystem::create_directories(approved.parent_path());
@@ -203,8 +203,8 @@ TEST_CASE("a picture with a message moved is told from the approved one", "[play
     player.open(scenario("mini-board"));
     player.session.cursor().go_to(kStart + 601ms + std::chrono::microseconds(at == 0 ? 50 : 240));
     const auto file = folder.path() / (std::to_string(at) + ".png");
-    const std::string fault = write_picture(player, 1024, 640, file);
-    if (!fault.empty()) SKIP_TEST("no picture can be drawn here: " << fault);
+    const auto written = write_picture(player, 1024, 640, file);
+    if (!written) SKIP_TEST("no picture can be drawn here: " << written.error());
     pictures[at] = read_picture(file);
   }
   CHECK(share_far_off(pictures[0], pictures[1]) > 0.0003);

@@ -25,8 +25,7 @@ void photograph(Driver& driver, const std::string& name) {
   const int width = static_cast<int>(size.x);
   CHECK(write_picture(driver.player, width, static_cast<int>(size.y),
                       folder + ("/" + std::to_string(width) + "-" + driver.player.levels.level()->name + "-" +
-                                name + ".png"))
-            .empty());
+                                name + ".png")));
   driver.player.fonts_are_old = true;
   driver.frames(2);
 }

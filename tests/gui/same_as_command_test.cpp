@@ -133,7 +133,7 @@ void check_search(Driver& driver) {
   Session& session = driver.player.session;
   const TemporaryFolder folder;
   const std::string file = (folder.path() / "saved.json").string();
-  REQUIRE(session.save(file).empty());
+  REQUIRE(session.save(file));
   const Node report =
       command_report("search", file, "--faults 1 --threads 1 --variant " + found.variant.name);
   CHECK((conclusion_of(found) == Conclusion::pass) == node_at(report, "holds").boolean);
@@ -262,7 +262,7 @@ TEST_CASE("the suggested fix is the first repair of ackboard fix", "[player]") {
   const std::string out = (folder.path() / "fixed.json").string();
   Driver driver;
   driver.player.open_text(testing::InboxScenario{.keys_kept_for = "1 min"}.text(), file);
-  REQUIRE(driver.player.session.save(file).empty());
+  REQUIRE(driver.player.session.save(file));
   command_report("fix", file, "--faults 1 --threads 1 --out '" + out + "'");
   search_in(driver);
   const Node fixed = parse_document(testing::file_text(out)).root.value_or(Node{});

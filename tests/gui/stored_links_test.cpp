@@ -70,7 +70,7 @@ TEST_CASE("the stored playground links give their scenarios byte for byte", "[li
   const std::vector<std::string> codes = stored_codes("63796bc5"),
                                  names{"link-broken.json", "link-fixed.json"};
   for (std::size_t at = 0; at < names.size(); ++at) {
-    const SharedScenario shared = decode_scenario(codes.at(at)).shared.value_or(SharedScenario{});
+    const SharedScenario shared = decode_scenario(codes.at(at)).value_or(SharedScenario{});
     CHECK(shared.variant == "inbox-and-version");
     CHECK(shared.text == testing::file_text(testing::source_path("tests/compat/63796bc5/in/" + names[at])));
   }
@@ -81,7 +81,7 @@ TEST_CASE("the stored links with entities and outcomes keep their text and still
                                  names{"link-wallet.json", "link-saga.json"},
                                  variants{"read-then-write", "confirm-always"};
   for (std::size_t at = 0; at < names.size(); ++at) {
-    const SharedScenario shared = decode_scenario(codes.at(at)).shared.value_or(SharedScenario{});
+    const SharedScenario shared = decode_scenario(codes.at(at)).value_or(SharedScenario{});
     CHECK(shared.text == testing::file_text(testing::source_path("tests/compat/85360020/in/" + names[at])));
     Driver driver;
     driver.player.open("https://example.org/play.html#" + codes[at]);
@@ -98,7 +98,7 @@ TEST_CASE("the stored links with entities and outcomes keep their text and still
 TEST_CASE("the stored links with statuses keep their text and their results", "[player][links]") {
   const std::vector<std::string> codes = stored_codes("eb20a547"), variants{"check-then-write", "guarded"};
   for (std::size_t at = 0; at < variants.size(); ++at) {
-    const SharedScenario shared = decode_scenario(codes.at(at)).shared.value_or(SharedScenario{});
+    const SharedScenario shared = decode_scenario(codes.at(at)).value_or(SharedScenario{});
     CHECK(shared.variant == variants[at]);
     CHECK(shared.text ==
           testing::file_text(testing::source_path("tests/compat/eb20a547/in/link-renewal.json")));

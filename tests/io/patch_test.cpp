@@ -19,8 +19,8 @@ constexpr std::string_view kScenario = R"({"board": {"payments": {"workers": 100
 
 std::string after_set(std::string_view path, std::string_view text) {
   Node root = node_of(kScenario);
-  const auto problem = set_path(root, path, value_from_text(text));
-  return problem ? problem->message : node_text(root);
+  const auto set = set_path(root, path, value_from_text(text));
+  return set ? node_text(root) : set.error().message;
 }
 
 }  // namespace
@@ -103,11 +103,11 @@ TEST_CASE("a path that leads nowhere is told and changes nothing") {
   }
 
   Node root = node_of(kScenario);
-  const auto problem = set_path(root, "fualts.0.every", value_from_text("1"));
-  REQUIRE(problem);
-  CHECK(problem->nearest == "faults");
-  CHECK(problem->path == "fualts.0.every");
-  CHECK(problem->place == Place{});
+  const auto set = set_path(root, "fualts.0.every", value_from_text("1"));
+  REQUIRE_FALSE(set);
+  CHECK(set.error().nearest == "faults");
+  CHECK(set.error().path == "fualts.0.every");
+  CHECK(set.error().place == Place{});
   CHECK(node_text(root) == node_text(node_of(kScenario)));
 }
 
@@ -115,9 +115,9 @@ TEST_CASE("a path of a hundred thousand steps is told, not built") {
   std::string path = "a";
   for (int step = 1; step < 100'000; ++step) path += ".a";
   Node root = node_of("{}");
-  CHECK(set_path(root, path, {}));
+  CHECK_FALSE(set_path(root, path, {}));
   CHECK(root.members.empty());
-  CHECK_FALSE(set_path(root, path.substr(0, 64 * 2 - 1), {}));
+  CHECK(set_path(root, path.substr(0, 64 * 2 - 1), {}));
 }
 
 TEST_CASE("the text of --set is a JSON value if it can be one") {

@@ -33,7 +33,7 @@ Node shop(const std::string& handler,
 }
 
 Node with(Node document, const char* path, const char* value) {
-  REQUIRE_FALSE(set_text(document, path, value));
+  REQUIRE(set_text(document, path, value));
   return document;
 }
 

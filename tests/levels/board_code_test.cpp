@@ -27,11 +27,11 @@ TEST_CASE("a code gives the board back", "[slow]") {
     for (const Variant& board : boards) {
       const Changes changes = changes_between(level, board.board);
       const std::string code = board_code(level, changes);
-      const DecodedBoard decoded = decode_board(code);
-      INFO(code << ": " << decoded.fault);
-      REQUIRE(decoded.level);
-      CHECK(decoded.level->name == level.name);
-      CHECK(decoded.changes == changes);
+      const auto decoded = decode_board(code);
+      INFO(code << ": " << decoded.error_or({}));
+      REQUIRE(decoded);
+      CHECK(decoded->level.name == level.name);
+      CHECK(decoded->changes == changes);
     }
   }
 }
@@ -84,8 +84,8 @@ TEST_CASE("every wrong character of a code is noticed") {
       if (digit == right[at]) continue;
       std::string wrong = right;
       wrong[at] = digit;
-      const DecodedBoard decoded = decode_board(wrong);
-      if (decoded.level || decoded.fault.empty()) FAIL_CHECK(wrong);
+      const auto decoded = decode_board(wrong);
+      if (decoded || decoded.error().empty()) FAIL_CHECK(wrong);
     }
   }
 }
@@ -96,14 +96,14 @@ TEST_CASE("a character that is missing, twice or too many is noticed") {
     std::string shorter = right, longer = right;
     shorter.erase(at, 1);
     longer.insert(at, 1, right[at]);
-    if (decode_board(shorter).level || decode_board(longer).level) FAIL_CHECK(at);
+    if (decode_board(shorter) || decode_board(longer)) FAIL_CHECK(at);
   }
-  CHECK_FALSE(decode_board(right + "A").level);
-  CHECK_FALSE(decode_board(right + "AAAA").level);
-  CHECK_FALSE(decode_board("").level);
-  CHECK_FALSE(decode_board("AB1_").level);
-  CHECK_FALSE(decode_board("AB2_" + right.substr(4)).level);
-  CHECK_FALSE(decode_board("AB1_" + std::string(100'000, 'A')).level);
+  CHECK_FALSE(decode_board(right + "A"));
+  CHECK_FALSE(decode_board(right + "AAAA"));
+  CHECK_FALSE(decode_board(""));
+  CHECK_FALSE(decode_board("AB1_"));
+  CHECK_FALSE(decode_board("AB2_" + right.substr(4)));
+  CHECK_FALSE(decode_board("AB1_" + std::string(100'000, 'A')));
 }
 
 TEST_CASE("base64url is the one of RFC 4648, and only the one way to write it") {

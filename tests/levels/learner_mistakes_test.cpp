@@ -1,6 +1,7 @@
 // What a learner reads after a natural mistake on the path.
 #include <map>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "explain/counts/main_causes.hpp"
@@ -19,7 +20,7 @@ using testing::contains;
 std::vector<MainCause> causes_on(const char* name, const std::map<std::string, std::string>& changes = {}) {
   const Level level = level_named(name);
   Node file = variant_file(level.untouched, level.name, level.summary, level.seed);
-  for (const auto& [path, value] : changes) (void)set_path(file, path, value_from_text(value));
+  for (const auto& [path, value] : changes) std::ignore = set_path(file, path, value_from_text(value));
   const auto read = read_scenario(document_text(file), {});
   REQUIRE(read);
   const Variant& variant = read->variants.front();

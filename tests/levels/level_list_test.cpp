@@ -61,10 +61,10 @@ TEST_CASE("every retired level passes its checks, and its codes lead back to it"
     CHECK(level.original_name == file.original_name);
     const Changes solution = changes_between(level, level.solution.board);
     for (const Changes& changes : {Changes(), solution}) {
-      const DecodedBoard decoded = decode_board(board_code(level, changes));
-      REQUIRE(decoded.level);
-      CHECK(decoded.level->name == file.name);
-      CHECK(decoded.changes == changes);
+      const auto decoded = decode_board(board_code(level, changes));
+      REQUIRE(decoded);
+      CHECK(decoded->level.name == file.name);
+      CHECK(decoded->changes == changes);
     }
     // The player's buttons can reach the solution.
     for (const Change& change : solution) {
@@ -106,10 +106,10 @@ TEST_CASE("published level numbers, names and codes still lead to the same board
     INFO(name);
     CHECK(find_level(number) == count);
     CHECK(find_level(name) == count);
-    const DecodedBoard decoded = decode_board(code);
-    REQUIRE(decoded.level);
-    CHECK(decoded.level->name == name);
-    CHECK(decoded.changes == changes_between(*decoded.level, decoded.level->solution.board));
+    const auto decoded = decode_board(code);
+    REQUIRE(decoded);
+    CHECK(decoded->level.name == name);
+    CHECK(decoded->changes == changes_between(decoded->level, decoded->level.solution.board));
   }
   CHECK(count == 23);
 }

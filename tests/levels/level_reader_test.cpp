@@ -191,10 +191,10 @@ TEST_CASE("a parameter may be allowed a range, of which the player is offered a 
   std::vector<std::int64_t> offered;
   for (const Value& value : rule.one_of) offered.push_back(*amount_of(value));
   CHECK(offered == std::vector<std::int64_t>{2, 3, 4, 5, 6, 7, 8, 9, 10, 20, 50, 60});
-  CHECK(refusal(rule, std::int64_t{37}).empty());
-  CHECK(refusal(rule, std::int64_t{1}) == "This level allows 2 to 60.");
-  CHECK(refusal(rule, std::int64_t{61}) == "This level allows 2 to 60.");
-  CHECK(refusal(lesson_with(kRule, "{}").may_change[1], std::int64_t{5000}).empty());
+  CHECK(check_allowed(rule, std::int64_t{37}));
+  CHECK(check_allowed(rule, std::int64_t{1}).error_or({}) == "This level allows 2 to 60.");
+  CHECK(check_allowed(rule, std::int64_t{61}).error_or({}) == "This level allows 2 to 60.");
+  CHECK(check_allowed(lesson_with(kRule, "{}").may_change[1], std::int64_t{5000}));
   CHECK(spoilt(kRule, R"({"least": 3, "most": 2})").ends_with("\"least\" is above \"most\".\n"));
   CHECK(spoilt(kRule, R"({"least": 1, "one_of": [1, 2]})")
             .ends_with("Expected bounds or \"one_of\", not both.\n"));

@@ -101,6 +101,7 @@ TEST_CASE("the best refund of the-wrong-refund checks for the charge", "[truth]"
           "ZGViZWdpbmZyZWNvcmSCZmVmZmVjdKJkbmFtZWVvcmRlcmhyZXF1aXJlc2ZjaGFyZ2VmY29tbWl0Y2Fja3gZYm9h"
           "cmQud29ya2VyLm9uX2dpdmluZ191cIGCZGNhbGyjY2tleWtidXNpbmVzc19pZGZ1bmRvZXNmY2hhcmdlZnVubGVz"
           "c2VvcmRlcl7obUU")
+          .value()
           .changes;
   REQUIRE(earlier.size() == 2);
   std::vector<Problem> problems;
@@ -253,8 +254,7 @@ TEST_CASE("the changes that a card shows win two stars on its level", "[truth][s
 TEST_CASE("booking before the charge keeps its stars, and the debrief names the declined card", "[truth]") {
   const Level level = level_named("half-done");
   Node file = variant_file(level.solution, level.name, level.summary, level.seed);
-  REQUIRE_FALSE(
-      set_text(file, "board.worker.handler", R"([{"step": "effect", "name": "booking", "does": "set"},
+  REQUIRE(set_text(file, "board.worker.handler", R"([{"step": "effect", "name": "booking", "does": "set"},
       {"step": "call", "key": "business_id"}, "ack"])"));
   AnswerResult graded = start_grading(level, read_answer(level, file), {});
   finish_grading(graded, {});

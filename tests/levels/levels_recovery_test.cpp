@@ -80,7 +80,7 @@ TEST_CASE("codes tell apart locks, conditions and compensations") {
       for (const Value& value : values) {
         const Changes changes{{at, value}};
         INFO(setting_text(*rule.spec, value));
-        CHECK(decode_board(board_code(level, changes)).changes == changes);
+        CHECK(decode_board(board_code(level, changes)).value().changes == changes);
       }
     }
   }

@@ -88,8 +88,9 @@ TEST_CASE("a handler that never acknowledges has a short run in this chapter") {
 TEST_CASE("a level can offer to leave a parameter unset") {
   const Level level = level_named("nobody-retries");
   const ChangeRule& rule = level.lesson.may_change.back();
-  CHECK(refusal(rule, Value{}).empty());
-  CHECK(refusal(rule, Duration{2s}) == "This level allows never, 10 s, 1 min, 5 min or 1 h.");
+  CHECK(check_allowed(rule, Value{}));
+  CHECK(check_allowed(rule, Duration{2s}).error_or({}) ==
+        "This level allows never, 10 s, 1 min, 5 min or 1 h.");
   // The lease has a default, so it cannot be unset.
   CHECK_FALSE(read_level(sound_level_with(R"(["1 s", "5 s")", R"([null, "1 s", "5 s")")));
 }

@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "explain/counts/run_summary.hpp"
@@ -65,7 +66,7 @@ struct Design {
     }
   }
   void set(const std::string& path, const std::string& value) {
-    (void)set_path(document, "board." + path, value_from_text(value));
+    std::ignore = set_path(document, "board." + path, value_from_text(value));
   }
   void set_everywhere(const std::string& param, const std::string& value) {
     for (const Part& part : board.parts) {
@@ -76,7 +77,7 @@ struct Design {
   // Applies the edits. Returns false if the board cannot run, or has no place for a fault.
   bool rebuild() {
     const ParamSpec& spec = *find_param(board.parts[index(worker_of(board))], "handler");
-    (void)set_path(document, "board.worker.handler", value_node(spec, Handler{{}, steps}));
+    std::ignore = set_path(document, "board.worker.handler", value_node(spec, Handler{{}, steps}));
     std::vector<Problem> problems;
     std::optional<Board> changed = read_board(Spot{document, {}, problems});
     const auto moved = changed ? carried_over(faults, board, *changed) : std::nullopt;

@@ -99,7 +99,9 @@ Run::Run(const Board& board, const RunOptions& options) : board_(board) {
   traced.keep = Keep::trace;
   tally_ = simulation.run(traced);
   trace_.assign(simulation.trace().begin(), simulation.trace().end());
-  REQUIRE(simulation.check_books() == "");
+  const auto balanced = simulation.check_books();
+  INFO(balanced.error_or({}));
+  REQUIRE(balanced);
 }
 
 std::optional<std::int64_t> Run::value(std::string_view measure) const {

@@ -22,7 +22,7 @@ using Settings = std::vector<std::pair<std::string, std::string>>;
 inline std::optional<Variant> with_settings(Variant variant, const Settings& settings) {
   Node patch = empty_node(Node::Kind::object);
   for (const auto& [path, value] : settings) {
-    if (set_text(patch, path, value)) return std::nullopt;
+    if (!set_text(patch, path, value)) return std::nullopt;
   }
   variant.document = merge_patch(variant.document, patch);
   return reread(std::move(variant));

@@ -110,10 +110,10 @@ std::string run_ends_and_books_balance(const Sample& sample) {
   do {
     if (!dice.one_in(8)) continue;
     simulation.finish();
-    if (const std::string fault = simulation.check_books(); !fault.empty()) return fault;
+    if (const auto checked = simulation.check_books(); !checked) return checked.error();
   } while (simulation.step());
   simulation.finish();
-  return simulation.check_books();
+  return simulation.check_books().error_or("");
 }
 
 std::string same_seed_gives_same_run(const Sample& sample) {
@@ -179,7 +179,7 @@ std::string dropping_rows_changes_nothing(const Sample& sample) {
   if (!std::equal(expected.trace.begin(), expected.trace.end(), dropping.trace().begin(),
                   dropping.trace().end(), same))
     return "the traces differ";
-  return dropping.check_books();
+  return dropping.check_books().error_or("");
 }
 
 std::string stepping_gives_what_running_gives(const Sample& sample) {

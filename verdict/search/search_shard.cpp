@@ -4,6 +4,7 @@
 #include <xxhash.h>
 
 #include <charconv>
+#include <expected>
 
 #include "io/json/json.hpp"
 #include "sim/report.hpp"
@@ -116,44 +117,50 @@ std::string part_text(const SearchRequest& request, const ScenarioSearch& search
   return all + std::string(kEnd) + hash_of_text(all) + "\n";
 }
 
-void read_part_file(std::string_view text, PartFile& parts) {
+std::expected<void, std::string> read_part_file(std::string_view text, PartFile& parts) {
   const std::size_t end = text.rfind(kEnd);
   const bool is_whole = end != std::string_view::npos && text.ends_with('\n') &&
                         text.substr(end + kEnd.size()) == hash_of_text(text.substr(0, end)) + "\n";
   Json head = parsed_json(text.substr(0, std::min(text.find('\n'), text.size())));
   if (!head.is_object() || !head.contains("ackboard_search_part")) {
-    parts.fault = "is not a shard file; to write one, run ackboard search, sweep or try with --shard";
-  } else if (!is_whole) {
-    parts.fault = "is truncated or damaged; run that shard again";
-  } else if (head["ackboard_search_part"] != kEngine) {
-    parts.fault = "was written by another version, " + head["ackboard_search_part"].get<std::string>();
-  } else if (!parts.head.is_null() &&
-             (head["search"] != parts.head["search"] || head["parts"] != parts.head["parts"])) {
-    parts.fault = "belongs to a different search than the first shard";
+    return std::unexpected(
+        "is not a shard file; to write one, run ackboard search, sweep or try with --shard");
   }
-  if (!parts.fault.empty()) return;
+  if (!is_whole) {
+    return std::unexpected("is truncated or damaged; run that shard again");
+  }
+  if (head["ackboard_search_part"] != kEngine) {
+    return std::unexpected("was written by another version, " +
+                           head["ackboard_search_part"].get<std::string>());
+  }
+  if (!parts.head.is_null() &&
+      (head["search"] != parts.head["search"] || head["parts"] != parts.head["parts"])) {
+    return std::unexpected("belongs to a different search than the first shard");
+  }
   text = text.substr(0, end);
   take_line(text);
+  std::expected<void, std::string> result;
   for (std::size_t at = 0; at < head["variants"].size(); ++at) {
     if (parts.states.given.size() <= at) parts.states.given.push_back(std::make_unique<StateTable>());
     const Json& variant = head["variants"][at];
     if (!parts.head.is_null() && variant["fingerprint"] != parts.head["variants"][at]["fingerprint"])
-      parts.fault = "comes from a build that simulates differently than that of the first shard";
+      result = std::unexpected("comes from a build that simulates differently than that of the first shard");
     if (parts.states.fingerprints.size() <= at)
       parts.states.fingerprints.push_back(number_of(variant["fingerprint"].get<std::string>()).value_or(0));
     // An older shard does not say what its runs have reached, so the merge runs them again.
     const bool has_reach = variant.contains("reached");
     parts.states.reached.resize(parts.states.given.size());
     if (has_reach) add_reach(variant["reached"], parts.states.reached[at]);
-    for (std::size_t left = variant["states"].get<std::size_t>(); left > 0 && parts.fault.empty(); --left) {
+    for (std::size_t left = variant["states"].get<std::size_t>(); left > 0 && result; --left) {
       const std::optional<KnownState> state = state_of(take_line(text));
       if (state && has_reach) parts.states.given[at]->insert(state->hash, state->missed);
-      if (!state) parts.fault = "has an invalid line";
+      if (!state) result = std::unexpected("has an invalid line");
     }
   }
   parts.there.insert(head["part"].get<std::uint32_t>());
   parts.wanted = head["parts"].get<std::uint32_t>();
   if (parts.head.is_null()) parts.head = std::move(head);
+  return result;
 }
 
 SearchRequest request_of_parts(const PartFile& parts) {

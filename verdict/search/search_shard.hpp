@@ -7,6 +7,7 @@
 // before.
 #pragma once
 
+#include <expected>
 #include <set>
 #include <string>
 #include <string_view>
@@ -31,10 +32,10 @@ struct PartFile {
   SearchParts states;             // in `given`
   std::set<std::uint32_t> there;  // the numbers of the shards that were read
   std::uint32_t wanted = 0;       // the number of all shards
-  std::string fault;              // why it is none: the end of a sentence; empty: it is one
 };
-// Adds its states to those of the parts before, if it is one of the same search.
-void read_part_file(std::string_view text, PartFile& parts);
+// Adds the shard's states to `parts`. Fails with the end of a sentence about the file if it is not a valid
+// shard of the same search.
+std::expected<void, std::string> read_part_file(std::string_view text, PartFile& parts);
 
 // The search that the parts are of.
 SearchRequest request_of_parts(const PartFile& parts);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <expected>
 
 #include "io/document/spot.hpp"
 #include "io/text/nearest.hpp"
@@ -11,17 +12,18 @@
 namespace ackboard {
 namespace {
 
-std::optional<InputError> error_of_minimize(const std::string& name, const Scenario& scenario) {
-  if (name.empty()) return std::nullopt;
+std::expected<void, InputError> check_minimize(const std::string& name, const Scenario& scenario) {
+  if (name.empty()) return {};
   std::vector<std::string_view> names = names_of(measure_kinds());
   for (const MeasureKind* measure : measures_of_effects(scenario.variants.front().board))
     names.push_back(measure->name);
-  if (std::find(names.begin(), names.end(), name) == names.end())
-    return argument_error("--minimize: there is no measure named " + in_quotes(name),
-                          nearest_name(name, names));
+  if (!std::ranges::contains(names, name))
+    return std::unexpected(argument_error("--minimize: there is no measure named " + in_quotes(name),
+                                          nearest_name(name, names)));
   if (find_measure_kind(name)->unit == Unit::truth)
-    return argument_error("--minimize: " + in_quotes(name) + " is yes or no; make it a goal instead");
-  return std::nullopt;
+    return std::unexpected(
+        argument_error("--minimize: " + in_quotes(name) + " is yes or no; make it a goal instead"));
+  return {};
 }
 
 std::optional<std::size_t> best_row(const std::vector<SweepRow>& rows, const MeasureKind* measure) {
@@ -50,7 +52,7 @@ ExitStatus status_of_rows(const std::vector<SweepRow>& rows) {
 Sweep::Sweep(const SweepPlan& plan, Reader read) : plan_(plan), read_(read) {
   for (const SweepAxis& axis : plan.axes)
     points_ = std::min(points_ * axis.values.size(), kMostSweepRows + 1);
-  error_ = validate();
+  validity_ = validate();
 }
 
 std::vector<std::string> Sweep::values_at(std::size_t point) const {
@@ -68,29 +70,30 @@ ScenarioFile Sweep::read_at(std::size_t point) const {
   return read_(plan_.file, plan_.text, options);
 }
 
-std::optional<InputError> Sweep::validate() {
+std::expected<void, InputError> Sweep::validate() {
   const char* const too_many =
       "the sweep has more than 10,000 rows; vary fewer values, or choose a --variant";
-  if (points_ > kMostSweepRows) return argument_error(too_many);
+  if (points_ > kMostSweepRows) return std::unexpected(argument_error(too_many));
   for (std::size_t point = 0; point < points_; ++point) {
     const ScenarioFile file = read_at(point);
-    if (!file.scenario) return error_in(file, file.problems);
+    if (!file.scenario) return std::unexpected(error_in(file, file.problems));
     const Scenario& scenario = *file.scenario;
     if (point == 0) {
       name_ = scenario.name;
       variants_ = scenario.variants.size();
       notes_ = scenario.notes;
-      if (auto error = error_of_minimize(plan_.minimize, scenario)) return error;
+      if (auto checked = check_minimize(plan_.minimize, scenario); !checked) return checked;
     }
-    if (scenario.variants.size() != variants_) return argument_error("--vary cannot add or remove a variant");
-    if (points_ * variants_ > kMostSweepRows) return argument_error(too_many);
+    if (scenario.variants.size() != variants_)
+      return std::unexpected(argument_error("--vary cannot add or remove a variant"));
+    if (points_ * variants_ > kMostSweepRows) return std::unexpected(argument_error(too_many));
     // Only a note that every row has, such as a varied setting that does nothing, is worth printing.
     std::erase_if(notes_, [&scenario](const Problem& note) {
       return std::none_of(scenario.notes.begin(), scenario.notes.end(),
                           [&note](const Problem& each) { return each.path == note.path; });
     });
   }
-  return std::nullopt;
+  return {};
 }
 
 // A row's result depends on nothing but its number.

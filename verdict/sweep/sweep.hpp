@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <vector>
@@ -44,8 +45,8 @@ class Sweep {
   // Reads every combination. `plan` must outlive this object.
   Sweep(const SweepPlan& plan, Reader read);
 
-  // Why the sweep cannot run. The other functions require that there is no error.
-  [[nodiscard]] const std::optional<InputError>& error() const { return error_; }
+  // Holds an error if the sweep cannot run. The other functions require that there is none.
+  [[nodiscard]] const std::expected<void, InputError>& validity() const { return validity_; }
 
   // Fills in the empty rows of this shard (from 1), unless it is interrupted. Progress counts runs.
   void run(SweepRows& rows, std::uint32_t shard, std::uint32_t shards, const Context& context) const;
@@ -54,7 +55,7 @@ class Sweep {
   [[nodiscard]] SweepResult result(SweepRows rows) const;
 
  private:
-  std::optional<InputError> validate();
+  std::expected<void, InputError> validate();
   [[nodiscard]] std::vector<std::string> values_at(std::size_t point) const;
   [[nodiscard]] ScenarioFile read_at(std::size_t point) const;
   [[nodiscard]] std::optional<SweepRow> run_row(std::size_t number, RowRun run) const;
@@ -65,7 +66,7 @@ class Sweep {
               variants_ = 1;  // a point is a combination of values; the last axis changes fastest
   std::string name_;
   std::vector<Problem> notes_;
-  std::optional<InputError> error_;
+  std::expected<void, InputError> validity_;
 };
 
 }  // namespace ackboard

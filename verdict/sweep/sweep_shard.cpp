@@ -3,6 +3,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include <expected>
 #include <stdexcept>
 
 #include "io/json/stored_values.hpp"
@@ -132,19 +133,19 @@ std::string sweep_shard_text(const SweepPlan& plan, const SweepRows& rows) {
 
 bool is_sweep_shard(std::string_view text) { return text.starts_with(kStartOfSweepShard); }
 
-std::string read_sweep_shard(std::string_view text, SweepPlan& plan, SweepRows& rows) {
-  if (!is_sweep_shard(text)) return "is not a shard of a sweep, but the first file is";
+std::expected<void, std::string> read_sweep_shard(std::string_view text, SweepPlan& plan, SweepRows& rows) {
+  if (!is_sweep_shard(text)) return std::unexpected("is not a shard of a sweep, but the first file is");
   const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
   if (text.find(shard_checksum(line), line.size()) == std::string_view::npos)
-    return "is incomplete or damaged; run that shard again";
+    return std::unexpected("is incomplete or damaged; run that shard again");
   const Json shard = parsed_json(line);
   const Json &its_plan = shard.at("sweep_shard"), &its_rows = shard.at("rows");
-  if (its_plan.at("engine") != kEngine) return "comes from another version of Ackboard";
+  if (its_plan.at("engine") != kEngine) return std::unexpected("comes from another version of Ackboard");
   if (rows.empty()) {
     plan = plan_of_json(its_plan);
     rows.resize(its_rows.size());
   }
-  if (its_plan != plan_json(plan)) return "belongs to another sweep than the first file";
+  if (its_plan != plan_json(plan)) return std::unexpected("belongs to another sweep than the first file");
   for (std::size_t at = 0; at < its_rows.size(); ++at) {
     if (!its_rows[at].is_null()) rows.at(at) = row_of_json(its_rows[at]);
   }

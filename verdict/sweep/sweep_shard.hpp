@@ -2,6 +2,7 @@
 // hash.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,8 +19,8 @@ std::string sweep_shard_text(const SweepPlan& plan, const SweepRows& rows);
 
 bool is_sweep_shard(std::string_view text);
 
-// Adds the shard's rows to `rows`. The first shard also sets the plan. Returns what is wrong with
-// the shard, as the end of a sentence, or nothing.
-std::string read_sweep_shard(std::string_view text, SweepPlan& plan, SweepRows& rows);
+// Adds the shard's rows to `rows`. The first shard also sets the plan. Fails with the end of a sentence that
+// says what is wrong with the shard.
+std::expected<void, std::string> read_sweep_shard(std::string_view text, SweepPlan& plan, SweepRows& rows);
 
 }  // namespace ackboard

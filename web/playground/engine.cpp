@@ -195,9 +195,9 @@ Json result_of_call(std::string_view call, const std::string& text, const std::s
     return {{"code", *code}};
   }
   if (call == "decode") {
-    const DecodedScenario decoded = decode_scenario(link_parts(text).code);
-    if (!decoded.shared) return {{"error", decoded.error}};
-    return {{"text", decoded.shared->text}, {"variant", decoded.shared->variant}};
+    const auto decoded = decode_scenario(link_parts(text).code);
+    if (!decoded) return {{"error", decoded.error()}};
+    return {{"text", decoded->text}, {"variant", decoded->variant}};
   }
   ReadOptions read;
   if (call != "run" && !variant.empty()) read.variants = {variant};

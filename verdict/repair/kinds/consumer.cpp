@@ -2,6 +2,7 @@
 #include "sim/parts/consumer.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <variant>
 
 #include "io/document/patch.hpp"
@@ -90,7 +91,7 @@ void propose_timeout(Proposals& proposals, const ConsumerParams& params, Duratio
   remedy.settings = {{"timeout", exact_text(timeout)}};
   if (!outlasts_lease) return;
   remedy.change_structure = [name = broker.drafted, lease = exact_text(6 * timeout)](Node& document) {
-    set_path(*document.find("board")->find(name), "lease", string_node(lease));
+    std::ignore = set_path(*document.find("board")->find(name), "lease", string_node(lease));
   };
 }
 
