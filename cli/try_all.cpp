@@ -1,6 +1,7 @@
 #include "cli/try_all.hpp"
 
 #include <array>
+#include <expected>
 #include <map>
 #include <ostream>
 #include <set>
@@ -114,9 +115,10 @@ class BoardTrials {
     ++(both.agree() ? agree_ : differ_);
   }
 
-  // What was found so far. Returns what went wrong.
-  [[nodiscard]] std::string write(const std::string& record) const {
-    return record.empty() ? "" : write_whole_file(record, record_.dump(1) + "\n", FileKind::report);
+  // Writes the results so far to the file `record`, unless that name is empty.
+  [[nodiscard]] std::expected<void, std::string> write(const std::string& record) const {
+    if (record.empty()) return {};
+    return write_whole_file(record, record_.dump(1) + "\n", FileKind::report);
   }
 
   // Prints the results. `is_complete`: every board had its turn.
@@ -225,8 +227,8 @@ ExitStatus try_boards(const std::vector<std::string>& paths, const trial::TrialO
     }
     for (const Variant& variant : read.scenario->variants) {
       trials.add(file, variant);
-      const std::string why = trials.write(record);
-      if (!why.empty()) return report_bad_input(why, "", Format::text, console);
+      if (const auto written = trials.write(record); !written)
+        return report_bad_input(written.error(), "", Format::text, console);
       if (interrupted()) return worse(trials.finish(false), ExitStatus::interrupted);
     }
   }

@@ -1,7 +1,9 @@
 #include "cli/try_input.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <filesystem>
+#include <format>
 #include <ostream>
 #include <set>
 
@@ -76,9 +78,9 @@ void add_empty_options(const Node& section, std::set<std::string>& empty) {
   }
 }
 
-// "{providr}" in a variable would reach the consumer as it is.
-std::string placeholder_error(const std::string& name, const std::string& value,
-                              const trial::TrialOptions& options) {
+// Fails on a misspelled placeholder such as "{providr}", which would reach the consumer as it is.
+std::expected<void, std::string> check_placeholders(const std::string& name, const std::string& value,
+                                                    const trial::TrialOptions& options) {
   std::vector<std::string> words{"provider",      "port",      "queue_port", "database",
                                  "database_port", "smtp_port", "smtps_port", "host"};
   for (const auto& proxy : options.pairs("proxy"))
@@ -89,9 +91,9 @@ std::string placeholder_error(const std::string& name, const std::string& value,
     if (std::find(known.begin(), known.end(), word) != known.end()) continue;
     const std::string nearest = nearest_name(word, known);
     if (!nearest.empty())
-      return (name + " contains {").append(word).append("}; did you mean {").append(nearest).append("}?");
+      return std::unexpected(std::format("{} contains {{{}}}; did you mean {{{}}}?", name, word, nearest));
   }
-  return "";
+  return {};
 }
 
 std::vector<trial::OptionError> errors_in_texts(const trial::TrialOptions& options) {
@@ -116,16 +118,15 @@ std::vector<trial::OptionError> errors_in_texts(const trial::TrialOptions& optio
       errors.push_back({"effect", "two effects have the name " + command.name});
   }
   for (const auto& [name, value] : options.environment) {
-    const std::string error = placeholder_error(name, value, options);
-    if (!error.empty()) errors.push_back({"environment", error});
+    if (const auto checked = check_placeholders(name, value, options); !checked)
+      errors.push_back({"environment", checked.error()});
   }
   return errors;
 }
 
 std::vector<trial::OptionError> errors_in_values(trial::TrialOptions& options, Console& console) {
   trial::TrialOptions as_given = options;
-  if (const std::string error = read_option_files(options, as_given, console); !error.empty())
-    return {{"", error}};
+  if (const auto read = read_option_files(options, as_given, console); !read) return {{"", read.error()}};
   std::vector<trial::OptionError> errors = trial::option_errors(options);
   std::ranges::move(errors_in_texts(options), std::back_inserter(errors));
   const std::string level = options.setting("exercise");
@@ -134,17 +135,17 @@ std::vector<trial::OptionError> errors_in_values(trial::TrialOptions& options, C
   return errors;
 }
 
-std::string output_conflict(const TryArguments& arguments) {
+std::expected<void, std::string> check_output_files(const TryArguments& arguments) {
   const bool reviews = !arguments.review_file.empty();
   const std::string &settings = reviews ? arguments.review_file : arguments.settings_file,
                     &board = arguments.board_file;
   if (!settings.empty() && !board.empty() && name_one_regular_file(settings, board))
-    return std::string(reviews ? "--review" : "--save") +
-           " and --write-board write to the same file; give each its own";
+    return std::unexpected(std::string(reviews ? "--review" : "--save") +
+                           " and --write-board write to the same file; give each its own");
   for (const ReportTarget& report : arguments.reports) {
     for (const std::string& file : {settings, board}) {
       if (!file.empty() && name_one_regular_file(file, report.file))
-        return "a report would overwrite " + file + "; give it its own file";
+        return std::unexpected("a report would overwrite " + file + "; give it its own file");
     }
   }
   return report_file_conflict(arguments.reports, {});
@@ -194,45 +195,44 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<s
   return std::nullopt;
 }
 
-std::string check_empty_options(const std::set<std::string>& empty, const trial::TrialOptions& options,
-                                Console& console) {
+std::expected<void, std::string> check_empty_options(const std::set<std::string>& empty,
+                                                     const trial::TrialOptions& options, Console& console) {
   for (const std::string& name : empty) {
     if (!options.setting(name).empty()) continue;
     if (const std::string variable = name == "database" ? trial::inherited_database(options) : "";
         !variable.empty())
-      return "--database is empty, so your consumer would write to the database of the variable " + variable +
-             ". Give the URL of a test database, or --database temporary";
+      return std::unexpected(
+          "--database is empty, so your consumer would write to the database of the variable " + variable +
+          ". Give the URL of a test database, or --database temporary");
     console.error << "warning: --" << name << " is empty, so the trial runs without it.\n";
   }
-  return "";
+  return {};
 }
 
-std::string read_trial_baseline(const TryArguments& arguments, trial::TrialOptions& options) {
-  std::string conflict =
-      baseline_conflict(arguments.baseline, arguments.fails_on_regression, arguments.reports);
-  if (!conflict.empty() || !arguments.baseline) return conflict;
-  trial::KnownFailures& known = options.known.emplace();
-  known.file = *arguments.baseline;
-  known.are_accepted = arguments.fails_on_regression;
-  return read_known_failures(trial::source_of(options).selector.name, known);
+std::expected<void, std::string> read_trial_baseline(const TryArguments& arguments,
+                                                     trial::TrialOptions& options) {
+  auto checked = baseline_conflict(arguments.baseline, arguments.fails_on_regression, arguments.reports);
+  if (!checked || !arguments.baseline) return checked;
+  return read_known_failures(*arguments.baseline, trial::source_of(options).selector.name)
+      .transform([&](trial::KnownFailures known) {
+        known.are_accepted = arguments.fails_on_regression;
+        options.known = std::move(known);
+      });
 }
 
 std::vector<std::string> errors_of(const TryArguments& arguments, const trial::TrialOptions& options,
                                    const TrialBoard& board) {
   std::vector<std::string> errors = why_reports_are_unwritable(arguments.reports);
-  if (std::string conflict = output_conflict(arguments); !conflict.empty())
-    errors.push_back(std::move(conflict));
+  if (const auto checked = check_output_files(arguments); !checked) errors.push_back(checked.error());
   if (arguments.shards > 0 && !arguments.reports.empty())
     errors.emplace_back("a shard has no verdict; give --report to ackboard merge");
   if (options.command.empty() && options.setting("start").empty())
     errors.emplace_back("give the command that starts your consumer after --, such as -- python3 worker.py");
-  if (std::string error = trial::unsupported_address_error(options); !error.empty())
-    return {std::move(error)};
+  if (const auto checked = trial::check_supported_addresses(options); !checked) return {checked.error()};
   if (selected_sources(options).size() != 1)
     errors.emplace_back("specify how your consumer receives payments: give exactly one of " +
                         source_choices() + " or a scenario before --");
-  if (std::string error = trial::missing_id_error(options); !error.empty())
-    errors.push_back(std::move(error));
+  if (const auto checked = trial::check_payment_ids(options); !checked) errors.push_back(checked.error());
   if (const std::string level = options.setting("exercise"); !level.empty()) {
     add_once(errors, exercise_error(level));
     if (arguments.baseline || options.keeps_going)
@@ -243,8 +243,8 @@ std::vector<std::string> errors_of(const TryArguments& arguments, const trial::T
   }
   for (trial::OptionError& error : errors_in_texts(options)) errors.push_back(std::move(error.text));
   if (!arguments.board_file.empty()) {
-    const std::string why = why_no_board_at(arguments.board_file, board);
-    if (!why.empty()) errors.push_back(why);
+    if (const auto checked = check_board_path(arguments.board_file, board); !checked)
+      errors.push_back(checked.error());
   }
   return errors;
 }

@@ -1,6 +1,8 @@
 // The arguments of `ackboard try`: reading its settings file or scenario, and finding errors in them.
 #pragma once
 
+#include <expected>
+
 #include "cli/console.hpp"
 #include "cli/input.hpp"
 #include "cli/report_files.hpp"
@@ -44,13 +46,14 @@ struct TryArguments {
 std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<std::string>& empty,
                                         TrialBoard& board, bool is_file, Format format, Console& console);
 
-// An empty option mostly comes from a variable that is not set. Prints a warning for each, or returns an
-// error if the trial would then use a database that nobody chose.
-std::string check_empty_options(const std::set<std::string>& empty, const trial::TrialOptions& options,
-                                Console& console);
+// An empty option mostly comes from a variable that is not set. Prints a warning for each, or fails
+// if the trial would then use a database that nobody chose.
+std::expected<void, std::string> check_empty_options(const std::set<std::string>& empty,
+                                                     const trial::TrialOptions& options, Console& console);
 
-// Reads --baseline into the options, which must select a source. Returns an error.
-std::string read_trial_baseline(const TryArguments& arguments, trial::TrialOptions& options);
+// Reads --baseline into the options, which must select a source.
+std::expected<void, std::string> read_trial_baseline(const TryArguments& arguments,
+                                                     trial::TrialOptions& options);
 
 // Everything that is wrong with the command line, before anything starts.
 std::vector<std::string> errors_of(const TryArguments& arguments, const trial::TrialOptions& options,

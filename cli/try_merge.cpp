@@ -1,5 +1,8 @@
 #include "cli/try_merge.hpp"
 
+#include <expected>
+#include <format>
+
 #include "cli/file_conflicts.hpp"
 #include "cli/try_output.hpp"
 #include "io/text/quoted_text.hpp"
@@ -20,31 +23,33 @@ std::string difference_between(const trial::ShardFile& one, const trial::ShardFi
   return differing.empty() ? "" : differing.begin()->first;
 }
 
-// Returns an error that follows the file's name.
-std::string add_trial_shard(const std::string& path, TrialShards& shards) {
+// Adds the shard in that file. An error is a phrase that follows the file's name.
+std::expected<void, std::string> add_trial_shard(const std::string& path, TrialShards& shards) {
   const std::optional<std::string> text = read_whole_file(path);
-  if (!text) return "cannot be read";
-  trial::ShardFile file;
-  if (std::string error = trial::read_shard_file(*text, ACKBOARD_VERSION, file); !error.empty()) return error;
-  const std::string difference = shards.empty() ? "" : difference_between(shards.begin()->second, file);
-  if (!difference.empty()) return "belongs to another trial: " + difference + " differs";
-  const std::uint32_t number = file.number;
-  return shards.emplace(number, std::move(file)).second ? "" : "repeats shard " + std::to_string(number);
+  if (!text) return std::unexpected("cannot be read");
+  auto file = trial::read_shard_file(*text, ACKBOARD_VERSION);
+  if (!file) return std::unexpected(file.error());
+  const std::string difference = shards.empty() ? "" : difference_between(shards.begin()->second, *file);
+  if (!difference.empty()) return std::unexpected("belongs to another trial: " + difference + " differs");
+  const std::uint32_t number = file->number;
+  if (shards.emplace(number, std::move(*file)).second) return {};
+  return std::unexpected("repeats shard " + std::to_string(number));
 }
 
 // A missing shard cannot run here, because its consumer and its secrets are elsewhere.
-std::string read_trial_shards(const std::vector<std::string>& paths, TrialShards& shards) {
+std::expected<TrialShards, std::string> read_trial_shards(const std::vector<std::string>& paths) {
+  TrialShards shards;
   for (const std::string& path : paths) {
-    if (const std::string error = add_trial_shard(path, shards); !error.empty())
-      return in_quotes(path) + " " + error;
+    if (const auto added = add_trial_shard(path, shards); !added)
+      return std::unexpected(in_quotes(path) + " " + added.error());
   }
   const std::uint32_t count = shards.begin()->second.count;
   for (std::uint32_t number = 1; number <= count; ++number) {
     if (!shards.contains(number))
-      return "shard " + std::to_string(number) + "/" + std::to_string(count) +
-             " is missing; a trial needs all its shards";
+      return std::unexpected(
+          std::format("shard {}/{} is missing; a trial needs all its shards", number, count));
   }
-  return "";
+  return shards;
 }
 
 ExitStatus report_trial_shards(TrialShards& shards, const TryArguments& output, Console& plain) {
@@ -90,12 +95,11 @@ std::optional<ExitStatus> merge_trial(const GateArguments& arguments, bool has_o
     return refuse(conflict);
   if (const std::vector<std::string> errors = why_reports_are_unwritable(output.reports); !errors.empty())
     return worse(refuse(errors.front()), status_of_unwritable(output.reports));
-  TrialShards shards;
-  if (const std::string error = read_trial_shards(arguments.files, shards); !error.empty())
-    return refuse(error);
-  if (const std::string error = read_trial_baseline(output, shards.begin()->second.options); !error.empty())
-    return refuse(error);
-  return report_trial_shards(shards, output, plain);
+  auto shards = read_trial_shards(arguments.files);
+  if (!shards) return refuse(shards.error());
+  if (const auto read = read_trial_baseline(output, shards->begin()->second.options); !read)
+    return refuse(read.error());
+  return report_trial_shards(*shards, output, plain);
 }
 
 }  // namespace ackboard

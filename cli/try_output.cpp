@@ -1,6 +1,7 @@
 #include "cli/try_output.hpp"
 
 #include <cstdlib>
+#include <expected>
 
 #include "cli/exercise.hpp"
 #include "cli/file_conflicts.hpp"
@@ -77,21 +78,21 @@ void tell_of_baseline(const trial::TrialAnswer& answer, std::vector<ReportTarget
     console.out << paragraph("  - ", printable(each), console.out_style.columns);
 }
 
-// A scenario is meant to be shared, so its "try" member gets no credentials. Returns an error.
-std::string write_shared_board(const std::string& file, const trial::TrialAnswer& answer,
-                               const TrialBoard& board, const trial::TrialOptions& options,
-                               Console& console) {
-  if (file.empty()) return "";
+// A scenario is meant to be shared, so its "try" member gets no credentials.
+std::expected<void, std::string> write_shared_board(const std::string& file, const trial::TrialAnswer& answer,
+                                                    const TrialBoard& board,
+                                                    const trial::TrialOptions& options, Console& console) {
+  if (file.empty()) return {};
   const trial::Secrets secrets(options);
   trial::TrialOptions shared = options;
   for (auto& [name, value] : shared.settings) value = secrets.mask(value, trial::Secrets::Text::option);
   const bool is_masked = trial::section_of(shared, "") != trial::section_of(options, "");
   trial::require_unshared(shared, options);
-  std::string error = write_board(file, answer, board, shared);
-  if (error.empty() && !board.file && is_masked)
+  auto written = write_board(file, answer, board, shared);
+  if (written && !board.file && is_masked)
     console.error << "note: passwords and tokens are masked in " << printable(file)
                   << ". To repeat the trial, give those options again.\n";
-  return error;
+  return written;
 }
 
 }  // namespace
@@ -123,9 +124,9 @@ ExitStatus report_trial(const TryArguments& arguments, const TrialReport& report
   const trial::TrialAnswer& answer = report.answer;
   report_ending(answer, console);
   Console beside = console.with_text_beside();
-  const std::string why_no_board =
+  const auto board_written =
       write_shared_board(arguments.board_file, answer, report.board, report.options, console);
-  write_answer(arguments, answer, report.board, why_no_board.empty() ? arguments.board_file : "",
+  write_answer(arguments, answer, report.board, board_written ? arguments.board_file : "",
                fill_standard_output(arguments.reports) ? beside : console);
   const bool is_whole = !answer.is_quick && !answer.is_one_fault && report.options.setting("skip").empty();
   if (answer.is_exercise && is_whole && report.status == ExitStatus::all_met)
@@ -139,12 +140,11 @@ ExitStatus report_trial(const TryArguments& arguments, const TrialReport& report
   const std::vector<std::string> unwritten = write_reports(
       targets, [&](ReportKind kind) { return masked.mask(trial_report_text(report, kind)); }, plain_out);
   for (const std::string& why : unwritten) report_bad_input(why, "", Format::text, console);
-  if (!why_no_board.empty())
-    report_bad_input("--write-board wrote nothing: " + why_no_board, "", Format::text, console);
+  if (!board_written)
+    report_bad_input("--write-board wrote nothing: " + board_written.error(), "", Format::text, console);
   if (!unwritten.empty()) return worse(report.status, ExitStatus::internal_fault);
   // A missing board must not hide the verdict, but it must not pass unnoticed either.
-  return report.status == ExitStatus::all_met && !why_no_board.empty() ? ExitStatus::bad_input
-                                                                       : report.status;
+  return report.status == ExitStatus::all_met && !board_written ? ExitStatus::bad_input : report.status;
 }
 
 }  // namespace ackboard

@@ -1,6 +1,8 @@
 #include "cli/try_review.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
+#include <format>
 #include <istream>
 #include <ostream>
 
@@ -80,9 +82,9 @@ class Interview : private Review {
     std::map<std::string, std::string> reasons = trial::unstorable_values(history);
     const trial::ValueFilter filter(options);
     for (const trial::ObservedEffect& each : trial::observed_effects(history)) {
-      if (const std::string reason = each.entry ? filter.objection_to(*each.entry) : "";
-          each.entry && !reason.empty())
-        reasons[each.entry->place.text()] = reason;
+      if (!each.entry) continue;
+      if (const auto checked = filter.check_effect(*each.entry); !checked)
+        reasons[each.entry->place.text()] = checked.error();
     }
     const Json stored = contract_.value("effects", Json::object());
     std::vector<std::string> phrases;
@@ -257,13 +259,15 @@ bool ReviewSaver::reload(trial::TrialOptions& options) {
   trial::TrialOptions read;
   read.settings["contract"] = stored.empty() ? "{}" : stored;
   trial::TrialOptions as_given = read;
-  std::string error = read_option_files(read, as_given, console_);
+  auto loaded = read_option_files(read, as_given, console_);
   trial::Contract contract;
-  if (error.empty() && problems.empty()) problems = trial::read_contract(read.setting("contract"), contract);
+  if (loaded && problems.empty()) problems = trial::read_contract(read.setting("contract"), contract);
   if (!problems.empty())
-    error = name_ + ", " + place_text(problems.front().place) + ": " + problems.front().message;
-  if (!error.empty()) {
-    report_bad_input(error, problems.empty() ? "" : problems.front().nearest, Format::text, console_);
+    loaded = std::unexpected(
+        std::format("{}, {}: {}", name_, place_text(problems.front().place), problems.front().message));
+  if (!loaded) {
+    report_bad_input(loaded.error(), problems.empty() ? "" : problems.front().nearest, Format::text,
+                     console_);
     return false;
   }
   given_.settings["contract"] = as_given.setting("contract");

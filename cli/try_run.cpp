@@ -50,9 +50,8 @@ ExitStatus try_all(const TryArguments& arguments, Console& console) {
   options.watch = arguments.watch.value_or(options.watch);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
   MaskedConsole masked(console, options);
-  if (const std::string error = check_empty_options(arguments.empty_options, options, console);
-      !error.empty())
-    return report_bad_input(error, "", arguments.format, console);
+  if (const auto checked = check_empty_options(arguments.empty_options, options, console); !checked)
+    return report_bad_input(checked.error(), "", arguments.format, console);
   return try_boards(arguments.all, options, record, masked.console());
 }
 
@@ -308,8 +307,8 @@ ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options
 }  // namespace
 
 ExitStatus run_try(const TryArguments& arguments, Console& plain) {
-  if (const std::string error = trial::unusable_folder_error(); !error.empty())
-    return report_bad_input(error, "", arguments.format, plain);
+  if (const auto checked = trial::check_trial_folders(); !checked)
+    return report_bad_input(checked.error(), "", arguments.format, plain);
   if (!arguments.all.empty()) return try_all(arguments, plain);
   trial::TrialOptions options = arguments.options;
   options.keeps_going = options.keeps_going || arguments.writes(ReportKind::baseline);
@@ -332,22 +331,22 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   options.replicas = arguments.replicas.value_or(options.replicas);
   options.copies = arguments.copies.value_or(options.copies);
   trial::TrialOptions as_given = options;
-  const std::string unread = read_option_files(options, as_given, plain);
+  const auto files_read = read_option_files(options, as_given, plain);
   MaskedConsole masked(plain, options);
   Console& console = masked.console();
-  if (!unread.empty()) return report_bad_input(unread, "", arguments.format, console);
-  if (const std::string error = check_empty_options(empty_options, options, console); !error.empty())
-    return report_bad_input(error, "", arguments.format, console);
+  if (!files_read) return report_bad_input(files_read.error(), "", arguments.format, console);
+  if (const auto checked = check_empty_options(empty_options, options, console); !checked)
+    return report_bad_input(checked.error(), "", arguments.format, console);
   print_input_warnings(options, console);
   const trial::TrialOptions unexpanded = options;
-  if (const std::string error = trial::expand_shorthands(options); !error.empty())
-    return report_bad_input(error, "", arguments.format, console);
+  if (const auto expanded = trial::expand_shorthands(options); !expanded)
+    return report_bad_input(expanded.error(), "", arguments.format, console);
   const std::vector<std::string> errors = errors_of(arguments, options, board);
   report_errors(errors, arguments.format, console);
   if (!errors.empty()) return worse(ExitStatus::bad_input, status_of_unwritable(arguments.reports));
   options.fingerprints = trial::fingerprints_of(unexpanded);
-  if (const std::string error = read_trial_baseline(arguments, options); !error.empty())
-    return report_bad_input(error, "", arguments.format, console);
+  if (const auto read = read_trial_baseline(arguments, options); !read)
+    return report_bad_input(read.error(), "", arguments.format, console);
   if (!save_options(arguments, as_given, console)) return ExitStatus::bad_input;
   if (options.settings["secret"].empty()) {
     const char* const secret = std::getenv("WEBHOOK_SECRET");

@@ -115,8 +115,9 @@ CommandAction declare_try(CLI::App& app) {
       options->add_pair(name, text);
     };
     const auto add_host = [options, name, flag](const std::string& text) {
-      const std::string host = text.substr(0, text.find('=')), error = trial::mock_host_error(host);
-      if (!error.empty()) throw CLI::ValidationError(flag, error);
+      const std::string host = text.substr(0, text.find('='));
+      if (const auto checked = trial::check_mock_host(host); !checked)
+        throw CLI::ValidationError(flag, checked.error());
       options->add_pair(name, host == text ? text + "=" : text);
     };
     const auto note_empty = [arguments, name](const std::string& text) {

@@ -1,6 +1,8 @@
 #include "report/trial/try_baseline.hpp"
 
 #include <array>
+#include <expected>
+#include <format>
 
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
@@ -51,35 +53,36 @@ bool read_extent(const Json& failure, trial::Extent& extent) {
   return true;
 }
 
-// Returns the name of the first member that is not as Ackboard writes it.
-std::string read_summary(const Json& json, trial::TrialSummary& summary) {
-  if (!read_summary_text(json, "source", summary.source)) return "source";
+// Fails with the name of the first member that is not as Ackboard writes it.
+std::expected<trial::TrialSummary, std::string> read_summary(const Json& json) {
+  trial::TrialSummary summary;
+  if (!read_summary_text(json, "source", summary.source)) return std::unexpected("source");
   for (const char* const name : {"failures", "checks", "exemptions"}) {
-    if (!json.contains(name) || !json.at(name).is_array()) return name;
+    if (!json.contains(name) || !json.at(name).is_array()) return std::unexpected(name);
   }
   for (const Json& each : json.at("failures")) {
     trial::KnownFailure failure;
     if (!read_summary_text(each, "place", failure.place) || !read_summary_text(each, "kind", failure.kind) ||
         !read_summary_text(each, "family", failure.family) || !read_extent(each, failure.extent))
-      return "failures";
+      return std::unexpected("failures");
     failure.is_inconclusive = each.contains("inconclusive") && each.at("inconclusive") != false;
     summary.failures.insert(std::move(failure));
   }
   for (const auto& [name, texts] :
        {std::pair("checks", &summary.checks), std::pair("exemptions", &summary.exemptions)}) {
     for (const Json& each : json.at(name)) {
-      if (!each.is_string()) return name;
+      if (!each.is_string()) return std::unexpected(name);
       texts->insert(each.get<std::string>());
     }
   }
-  if (!json.contains("fingerprints")) return "";
-  if (!json.at("fingerprints").is_object()) return "fingerprints";
+  if (!json.contains("fingerprints")) return summary;
+  if (!json.at("fingerprints").is_object()) return std::unexpected("fingerprints");
   trial::Fingerprints& fingerprints = summary.fingerprints.emplace();
   for (const auto& each : json.at("fingerprints").items()) {
-    if (!each.value().is_string()) return "fingerprints";
+    if (!each.value().is_string()) return std::unexpected("fingerprints");
     fingerprints[each.key()] = each.value().get<std::string>();
   }
-  return "";
+  return summary;
 }
 
 }  // namespace
@@ -126,25 +129,29 @@ Json comparison_json(const trial::BaselineComparison& comparison) {
           {"weakenings", comparison.weakenings}};
 }
 
-std::string read_known_failures(std::string_view source, trial::KnownFailures& known) {
-  const std::string name = "the baseline " + in_quotes(known.file),
+std::expected<trial::KnownFailures, std::string> read_known_failures(const std::string& file,
+                                                                     std::string_view source) {
+  const std::string name = "the baseline " + in_quotes(file),
                     advice = "; write one with ackboard try --report baseline=FILE";
-  const Baseline stored = read_stored_report(known.file);
-  if (!stored.fault.empty()) return stored.fault + advice;
+  const Baseline stored = read_stored_report(file);
+  if (!stored.fault.empty()) return std::unexpected(stored.fault + advice);
   const Json& report = stored.report;
   if (!report.contains("for_baseline"))
-    return name +
-           (report.contains("many_at_once") ? " is from an earlier version of Ackboard"
-                                            : " is not a report of `ackboard try`") +
-           advice;
-  if (report.at("for_baseline").is_null()) return name + " is from a trial that stopped early" + advice;
-  if (const std::string member = read_summary(report.at("for_baseline"), known); !member.empty())
-    return name + " is damaged in for_baseline." + member + advice;
+    return std::unexpected(name +
+                           (report.contains("many_at_once") ? " is from an earlier version of Ackboard"
+                                                            : " is not a report of `ackboard try`") +
+                           advice);
+  if (report.at("for_baseline").is_null())
+    return std::unexpected(name + " is from a trial that stopped early" + advice);
+  auto summary = read_summary(report.at("for_baseline"));
+  if (!summary)
+    return std::unexpected(std::format("{} is damaged in for_baseline.{}{}", name, summary.error(), advice));
+  trial::KnownFailures known{std::move(*summary), file};
   known.has_whole_places =
       !report.at("for_baseline").contains("version") && !known.checks.contains("--contract");
-  if (known.source == source) return "";
-  return name + " is from a trial with --" + printable(known.source) + ", but this one has --" +
-         std::string(source) + advice;
+  if (known.source == source) return known;
+  return std::unexpected(std::format("{} is from a trial with --{}, but this one has --{}{}", name,
+                                     printable(known.source), source, advice));
 }
 
 std::vector<std::string> baseline_lines(const trial::TrialAnswer& answer, std::size_t most) {

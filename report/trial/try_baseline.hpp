@@ -1,6 +1,8 @@
 // The parts of a trial's report that --baseline writes and reads, and the comparison in words.
 #pragma once
 
+#include <expected>
+
 #include "io/json/json.hpp"
 #include "try/trial.hpp"
 
@@ -15,9 +17,9 @@ bool can_be_baseline(const trial::TrialAnswer& answer);
 // The report `baseline`: only what --baseline reads, with one failure on each line and the worst one first.
 std::string baseline_of_trial(const trial::TrialSummary& summary);
 
-// Reads the file that `known` names. `source` is the option that selects this trial's source. Returns an
-// error.
-std::string read_known_failures(std::string_view source, trial::KnownFailures& known);
+// Reads the file of --baseline. `source` is the option that selects this trial's source.
+std::expected<trial::KnownFailures, std::string> read_known_failures(const std::string& file,
+                                                                     std::string_view source);
 
 // "New: mail[subject=Receipt] missing (crash; cut of mail)", and the like for the known ones. Each line names
 // at most so many damages.

@@ -18,7 +18,7 @@ namespace {
 TrialOptions expanded(const Settings& settings) {
   TrialOptions options;
   options.settings = settings;
-  REQUIRE(expand_captured_ids(options).empty());
+  REQUIRE(expand_captured_ids(options).has_value());
   return options;
 }
 
@@ -101,8 +101,8 @@ TEST_CASE("broken JSON is reported with its place") {
                                              {R"({"order_id": 1,})", "line 1, column 16"}}) {
     TrialOptions options;
     options.settings = {{"payload", payload_of_file(bytes)}, {"id", "order_id"}};
-    CHECK(mentions(missing_id_error(options), "not valid JSON: " + place));
-    CHECK(mentions(expand_captured_ids(options), "not valid JSON: " + place));
+    CHECK(mentions(check_payment_ids(options).error_or(""), "not valid JSON: " + place));
+    CHECK(mentions(expand_captured_ids(options).error_or(""), "not valid JSON: " + place));
   }
 }
 

@@ -68,8 +68,9 @@ TrialAnswer merged(const std::vector<Script>& scripts) {
     ShardFile file;
     file.options = trial.options;
     file.result = shard.finish(trial.options, trial.history, {});
-    read = {};
-    REQUIRE(read_shard_file(shard_file_text(file, "1", nullptr), "1", read).empty());
+    auto parsed = read_shard_file(shard_file_text(file, "1", nullptr), "1");
+    REQUIRE(parsed.has_value());
+    read = std::move(*parsed);
     results.push_back(read.result);
   }
   return answer_of(read.options, merge_shards(read.options, results, results.size()));
@@ -113,12 +114,13 @@ TEST_CASE("shards whose fault-free runs differ do not pass", "[division][slow]")
 }
 
 TEST_CASE("a shard file keeps any bytes, and only for its own version", "[division]") {
-  ShardFile file, read;
+  ShardFile file;
   for (int byte = 0; byte < 256; ++byte) file.scenario_text += static_cast<char>(byte);
   const std::string text = shard_file_text(file, "1", nullptr);
-  CHECK(read_shard_file(text, "2", read) == "was written by another version of Ackboard");
-  CHECK(read_shard_file(text, "1", read).empty());
-  CHECK(read.scenario_text == file.scenario_text);
+  CHECK(read_shard_file(text, "2").error_or("") == "was written by another version of Ackboard");
+  const auto read = read_shard_file(text, "1");
+  REQUIRE(read.has_value());
+  CHECK(read->scenario_text == file.scenario_text);
 }
 
 TEST_CASE("a copy logs in only to its own database", "[division]") {

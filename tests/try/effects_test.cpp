@@ -39,8 +39,8 @@ struct TwoRuns {
       }
     }
     history.baseline = baseline_of(options, history);
-    const std::string error = baseline_error(history);
-    return error.empty() ? check_history(options, history).rows.at(0).found : error;
+    const auto checked = check_baseline(history);
+    return checked ? check_history(options, history).rows.at(0).found : checked.error();
   }
 
   TrialOptions options;

@@ -56,7 +56,7 @@ TEST_CASE("an unknown counter is a question, until --compare decides", "[state]"
   design.compare = "orders.deliveries";
   CHECK(Shop(design).after_repeat() == too_much("orders.deliveries"));
   design.compare = "ordres";
-  CHECK_THAT(baseline_error(Shop(design).history), Catch::Contains("\"orders\""));
+  CHECK_THAT(check_baseline(Shop(design).history).error_or(""), Catch::Contains("\"orders\""));
 }
 
 TEST_CASE("rows that an ORM links by generated IDs are counted", "[state]") {
@@ -215,7 +215,7 @@ TEST_CASE("provider operations are compared with their terms", "[state]") {
     shop.history.runs.back().jobs.front().charges["/transfers"] = sent;
     return shop.row().harms;
   };
-  CHECK(baseline_error(shop.history).empty());
+  CHECK(check_baseline(shop.history).has_value());
   CHECK(harms({second, first}).empty());
   CHECK(harms({first}) == std::set{Harm::missing_charge});
   CHECK(harms({first, first, second}) == std::set{Harm::duplicate_charge});

@@ -167,7 +167,7 @@ TEST_CASE("the planner asks for exactly the runs of each saved history") {
   for (const auto& entry : recipes()) {
     INFO(entry.first);
     const SavedTrial trial(entry.first);
-    CHECK(baseline_error(trial.history).empty());
+    CHECK(check_baseline(trial.history).has_value());
     History replayed = trial.history;
     std::vector<std::size_t> left = std::exchange(replayed.finished, {});
     for (const Stage stage : kStages) {
@@ -319,7 +319,7 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes", 
   SECTION("unless the fault-free run charges twice") {
     trial.history.runs.front().jobs.at(0).charges.begin()->second.push_back(
         trial.history.fault_free().jobs.at(0).charges.begin()->second.front());
-    CHECK(baseline_error(trial.history) ==
+    CHECK(check_baseline(trial.history).error_or("") ==
           "even without a fault, payment 1 was charged twice (expected once)");
   }
 }

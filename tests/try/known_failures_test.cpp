@@ -156,11 +156,11 @@ TEST_CASE("baseline: a table stands for each kind of its rows only in a file of 
     Json summary = trial_summary_json({"webhook", {{false, "ledger", "duplicate", "crash"}}, {}, {}, {}});
     if (is_old) summary.erase("version");
     TrialOptions options;
-    KnownFailures& known = options.known.emplace();
-    known.file = folder.file("known.json");
-    std::ofstream(known.file) << Json{
-        {"schema_version", 2}, {"engine", "ackboard"}, {"for_baseline", summary}};
-    REQUIRE(read_known_failures("webhook", known).empty());
+    const std::string file = folder.file("known.json");
+    std::ofstream(file) << Json{{"schema_version", 2}, {"engine", "ackboard"}, {"for_baseline", summary}};
+    const auto known = read_known_failures(file, "webhook");
+    REQUIRE(known.has_value());
+    options.known = *known;
     TrialRow row;
     row.outcome = Outcome::twice;
     row.families = {"crash"};

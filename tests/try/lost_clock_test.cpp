@@ -126,10 +126,10 @@ TEST_CASE("telemetry and the servers of --stateless hold no state", "[state]") {
   CHECK_FALSE(servers.has_request("errors.test", {"POST", "/v1/metrics", "", {}}));
   CHECK_FALSE(servers.has_request("a.test", {"POST", "/api/v2/envelope/", "", {}}));
 
-  CHECK(stateless_error(options).empty());
+  CHECK(check_stateless_option(options).has_value());
   for (const char* const wrong : {"localhost", "http://a.test:80", "a.test:0", "a.test:1/path", ":80"}) {
     options.settings["stateless"] = wrong;
-    CHECK_FALSE(stateless_error(options).empty());
+    CHECK_FALSE(check_stateless_option(options).has_value());
   }
 }
 

@@ -71,7 +71,7 @@ TEST_CASE("a Stripe version has only its own fields") {
   CHECK(field_along(in_version(checkout, "2026-02-25"), "data.object.ui_mode") == "hosted");
   CHECK(field_along(in_version(checkout, "2026-03-25"), "data.object.ui_mode") == "hosted_page");
   for (const char* const bad : {"basil", "2025-13-01", "2025-03-31.", "2025-3-31", "2020-08-27"})
-    CHECK(!stripe_version_error(bad).empty());
+    CHECK(!check_stripe_version_option(bad));
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ class Recording {
     history.has_contract = !contract.empty();
     history.baseline = baseline_of(options, history);
     TrialAnswer answer = check_history(options, history);
-    answer.trouble = baseline_error(history);
+    answer.trouble = check_baseline(history).error_or("");
     if (!answer.trouble.empty()) answer.end = TrialEnd::guest_failed;
     return answer;
   }

@@ -64,8 +64,9 @@ TEST_CASE("convert new shards to recordings", "[.convert]") {
   for (const fs::path& path : paths) {
     if (path.extension() != ".shard") continue;
     const std::string shard = read_whole_file(path).value(), title = shard.substr(0, shard.find('\n'));
-    ShardFile file;
-    REQUIRE(read_shard_file(shard, title.substr(title.rfind(' ') + 1), file).empty());
+    auto read = read_shard_file(shard, title.substr(title.rfind(' ') + 1));
+    REQUIRE(read.has_value());
+    ShardFile& file = *read;
     for (const fs::path each : std::exchange(file.result.history.traits.sqlite_files, {}))
       file.result.history.traits.sqlite_files.insert(each.filename());
     const fs::path target = fs::path(path).replace_extension(".json.gz");

@@ -59,7 +59,7 @@ TEST_CASE("the address of a broker that is not supported is refused in those wor
   const auto error_with = [](const std::string& name, const std::string& value) {
     TrialOptions options;
     options.settings[name] = value;
-    return unsupported_address_error(options);
+    return check_supported_addresses(options).error_or("");
   };
   CHECK(error_with("broker", "kafka://127.0.0.1:19092").starts_with("Kafka is not supported"));
   CHECK(error_with("broker", "localhost:9092,localhost:9093").starts_with("Kafka is not supported"));

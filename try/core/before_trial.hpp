@@ -2,6 +2,7 @@
 // because it would otherwise take the first one's keys, messages and rows for the user's.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <set>
 #include <string>
@@ -12,9 +13,8 @@
 namespace ackboard::trial {
 
 struct BeforeTrial {
-  // For each Redis or queue that has been checked, the error that refuses it. That is empty if the store held
-  // nothing.
-  std::map<std::string, std::string> refusals;
+  // The result for each Redis or queue that has been checked. It is an error if the store was not empty.
+  std::map<std::string, std::expected<void, std::string>> refusals;
 
   OlderTexts texts;
   bool has_given_texts = false, has_snapshot = false;

@@ -11,7 +11,7 @@ struct CodeLine {
   std::string file;  // relative to the working directory, or absolute if it lies outside
   std::uint32_t line = 0;
 
-  friend auto operator<=>(const CodeLine&, const CodeLine&) = default;  // NOLINT(*-use-nullptr)
+  friend auto operator<=>(const CodeLine&, const CodeLine&) = default;
 };
 
 // A line of the consumer's code, followed by the lines that called it. Empty if it is not known.

@@ -27,7 +27,7 @@ inline constexpr const char* kFileStore = "its files";
 struct StorePlace {
   std::string store, name;  // "PostgreSQL" and "orders"; "redis" and "lock:*"
 
-  friend auto operator<=>(const StorePlace&, const StorePlace&) = default;  // NOLINT(*-use-nullptr)
+  friend auto operator<=>(const StorePlace&, const StorePlace&) = default;
 };
 
 struct PlaceInfo {
@@ -71,7 +71,7 @@ struct FoundQueue {
   std::size_t library = 0;
   std::string store, variable;  // the latter is the text for {} in its names
 
-  friend auto operator<=>(const FoundQueue&, const FoundQueue&) = default;  // NOLINT(*-use-nullptr)
+  friend auto operator<=>(const FoundQueue&, const FoundQueue&) = default;
 };
 
 // What its queue's rows say about a job at the end of a run.

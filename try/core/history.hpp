@@ -43,7 +43,7 @@ struct MissedEffect {
   std::string column{}, selector{};
   Allowance kind = Allowance::missing;
 
-  friend auto operator<=>(const MissedEffect&, const MissedEffect&) = default;  // NOLINT(*-use-nullptr)
+  friend auto operator<=>(const MissedEffect&, const MissedEffect&) = default;
 };
 using MissedEffects = std::set<MissedEffect>;
 inline constexpr const char *kCommandStore = "(command)", *kChannelStore = "(channel)";

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <expected>
 #include <memory>
 #include <span>
 #include <string_view>
@@ -105,15 +106,16 @@ struct SourceKind {
   std::string_view server_option{}, server_scheme{};
   std::string_view obstacle_to_copies{};  // what the copies of --parallel would share
 
-  // Each of these may be null. A text that they return is an error, unless it is empty.
+  // Each of these may be null.
   const SourceKind& (*variant_for)(const TrialOptions&) = nullptr;  // with the words that fit the options
   // For `ackboard check`, before and after the message is expanded. The first runs for unselected sources
   // too.
   void (*check_options)(const TrialOptions&, OptionErrors&) = nullptr;
   void (*check_message)(const TrialOptions&, OptionErrors&) = nullptr;
-  std::string (*expand_message)(TrialOptions&) = nullptr;
-  std::string (*complete_command)(TrialOptions&) = nullptr;
-  std::string (*refusal_if_occupied)(const TrialOptions&) = nullptr;  // if the user's queue has messages
+  std::expected<void, std::string> (*expand_message)(TrialOptions&) = nullptr;
+  std::expected<void, std::string> (*complete_command)(TrialOptions&) = nullptr;
+  // Fails if the user's queue has messages.
+  std::expected<void, std::string> (*check_unoccupied)(const TrialOptions&) = nullptr;
 };
 
 inline constexpr int kShopifyRetryHours = 4;

@@ -20,7 +20,7 @@ struct DamagedPlace {
   std::string place;  // "/v1/charges", "orders.status" or "mail[subject=Receipt]"
   std::string kind;   // "duplicate", "missing", "wrong"; reports keep these names
 
-  friend auto operator<=>(const DamagedPlace&, const DamagedPlace&) = default;  // NOLINT(*-use-nullptr)
+  friend auto operator<=>(const DamagedPlace&, const DamagedPlace&) = default;
 };
 
 // How far a damage goes. A known failure excuses no greater extent than its own.

@@ -216,7 +216,7 @@ struct TrialFault {
   Moment moment;
   std::string order{};  // of the messages of --sequence; see workload_of()
 
-  friend auto operator<=>(const TrialFault&, const TrialFault&) = default;  // NOLINT(*-use-nullptr)
+  friend auto operator<=>(const TrialFault&, const TrialFault&) = default;
 };
 
 struct SourceKind;

@@ -15,7 +15,7 @@ class Turns {
     std::size_t position = 0, other_steps = 0, arrival = 0;
     std::uint32_t payment = 1;
 
-    friend auto operator<=>(const Ticket&, const Ticket&) = default;  // NOLINT(*-use-nullptr)
+    friend auto operator<=>(const Ticket&, const Ticket&) = default;
   };
 
   // `usual` has the requests of a payment without faults.

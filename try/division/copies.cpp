@@ -10,6 +10,7 @@
 
 #include <atomic>
 #include <csignal>
+#include <expected>
 #include <filesystem>
 #include <fstream>
 #include <thread>
@@ -134,17 +135,17 @@ pid_t start_copy_process(const TrialOptions& options, const ProcessGuard& guard,
   }
 }
 
-// Returns an obstacle.
-std::string read_copy_result(const TrialOptions& copy, ShardResult& result) {
+// Fails with the reason why the trial must run serially.
+std::expected<ShardResult, std::string> read_copy_result(const TrialOptions& copy) {
   std::ifstream stream(result_path(copy));
-  ShardFile file;
-  if (!read_shard_file(std::string(std::istreambuf_iterator<char>(stream), {}), "", file).empty())
-    return "a copy ended without a result";
-  result = std::move(file.result);
+  auto file = read_shard_file(std::string(std::istreambuf_iterator<char>(stream), {}), "");
+  if (!file) return std::unexpected("a copy ended without a result");
   copy.before->texts.merge(read_whole_file(older_texts_path(copy)).value());
+  const Ending& ending = file->result.ending;
   // The serial trial reports the details, unless the copies were the cause.
-  return result.ending.end == TrialEnd::guest_failed ? "your consumer does not work as a copy"
-                                                     : result.ending.trouble;
+  if (ending.end == TrialEnd::guest_failed) return std::unexpected("your consumer does not work as a copy");
+  if (!ending.trouble.empty()) return std::unexpected(ending.trouble);
+  return std::move(file->result);
 }
 
 CopyResults await_copies(const TrialOptions& options, const std::vector<TrialOptions>& copies,
@@ -156,8 +157,12 @@ CopyResults await_copies(const TrialOptions& options, const std::vector<TrialOpt
   CopyResults results{std::vector<ShardResult>(copies.size())};
   const auto has_ended = [&](const auto& each) {
     if (each.second > 0 && waitpid(each.second, nullptr, WNOHANG) == 0) return false;
-    if (results.obstacle.empty())
-      results.obstacle = read_copy_result(copies[each.first], results.shards[each.first]);
+    if (!results.obstacle.empty()) return true;
+    if (auto result = read_copy_result(copies[each.first])) {
+      results.shards[each.first] = std::move(*result);
+    } else {
+      results.obstacle = result.error();
+    }
     return true;
   };
   while (!running.empty()) {
@@ -183,7 +188,7 @@ CopyResults run_copies(const TrialOptions& options) {
   }
   if (starts_servers) return await_copies(options, copies, guard);
   for (const auto copy_store : {copy_postgres, copy_redis}) {
-    if (std::string obstacle = copy_store(copies, guard); !obstacle.empty()) return {{}, std::move(obstacle)};
+    if (const auto copied = copy_store(copies, guard); !copied) return {{}, copied.error()};
   }
   return await_copies(options, copies, guard);
 }

@@ -1,5 +1,6 @@
 #include "try/division/parallel.hpp"
 
+#include <expected>
 #include <thread>
 
 #include "try/core/judge/checker.hpp"
@@ -62,14 +63,14 @@ class ParallelTrial {
 
   TrialAnswer run() {
     CopyResults copies = run_copies(options_);
-    std::string obstacle = copies.obstacle;
-    if (obstacle.empty()) {
+    std::expected<void, std::string> completed = std::unexpected(copies.obstacle);
+    if (copies.obstacle.empty()) {
       shards_ = std::move(copies.shards);
-      obstacle = complete();
+      completed = complete();
     }
     const Ending end = options_.interrupted() ? Ending{TrialEnd::interrupted, "", "", ""} : ending();
-    if (!obstacle.empty() && !options_.interrupted()) {
-      TrialAnswer answer = run_serially(with_time_left(options_, start_), obstacle);
+    if (!completed && !options_.interrupted()) {
+      TrialAnswer answer = run_serially(with_time_left(options_, start_), completed.error());
       if (first_failure(answer) == nullptr) answer.doubts.merge(doubts_);
       return answer;
     }
@@ -83,8 +84,8 @@ class ParallelTrial {
  private:
   using Runs = std::vector<const Run*>;
 
-  // Runs alone what is missing or needs confirmation. Returns why the copies cannot be trusted.
-  std::string complete() {
+  // Runs alone what is missing or needs confirmation. Fails if the copies cannot be trusted.
+  std::expected<void, std::string> complete() {
     constexpr int kMostReruns = 4;
     merged_ = merge_shards(options_, shards_, options_.copies);
     for (int reruns = 0; ending().end == TrialEnd::tried && !options_.interrupted(); ++reruns) {
@@ -97,14 +98,15 @@ class ParallelTrial {
         if (!stops || rerun.is_empty()) rerun.add(*runs.front());
       }
       if (!(has_failed && options_.stops_early())) add_open_runs(rerun);
-      if (rerun.is_empty()) return doubt_of_copies();
-      if (reruns == kMostReruns) return "your consumer behaves differently in each copy";
+      if (rerun.is_empty()) return check_doubts_of_copies();
+      if (reruns == kMostReruns) return std::unexpected("your consumer behaves differently in each copy");
       shards_.push_back(rerun.run(with_time_left(options_, start_)));
       const std::string refuted = refuted_failure(shards_.back());
       merged_ = merge_shards(options_, shards_, options_.copies);
-      if (!refuted.empty()) return '"' + refuted + "\" failed beside other copies, but not alone";
+      if (!refuted.empty())
+        return std::unexpected('"' + refuted + "\" failed beside other copies, but not alone");
     }
-    return "";
+    return {};
   }
 
   // A busy machine can make a fault miss, or stop a run. Of the other doubts, one run each is enough.
@@ -170,16 +172,17 @@ class ParallelTrial {
     return name;
   }
 
-  // These belong to no single run, so no rerun can confirm them.
-  [[nodiscard]] std::string doubt_of_copies() const {
+  // Fails on a doubt that arose only beside other copies. It belongs to no run, so no rerun can confirm it.
+  [[nodiscard]] std::expected<void, std::string> check_doubts_of_copies() const {
     const Traits& traits = merged_.history.traits;
-    if (has_counted_failure(options_, merged_.history)) return "";
+    if (has_counted_failure(options_, merged_.history)) return {};
     if (traits.replica_fails)
-      return "a second process of your consumer did not start beside the other copies";
+      return std::unexpected("a second process of your consumer did not start beside the other copies");
     for (const auto& [doubt, advice] : traits.doubts) {
-      if (!shards_.front().traits_before.at(0).doubts.contains(doubt)) return "beside other copies, " + doubt;
+      if (!shards_.front().traits_before.at(0).doubts.contains(doubt))
+        return std::unexpected("beside other copies, " + doubt);
     }
-    return "";
+    return {};
   }
 
   void set_aside_unconfirmed(const Ending& end) {
@@ -218,7 +221,7 @@ std::string parallel_suggestion(const TrialOptions& options, const TrialAnswer& 
   constexpr unsigned kMostSuggested = 4;
   if (time < std::chrono::minutes(1) || cores < 2 || answer.end != TrialEnd::tried || !answer.has_runs() ||
       first_failure(answer) != nullptr || !answer.other_servers.empty() || !copies_start_servers(options) ||
-      !obstacle_to_copies(options).empty())
+      !check_options_for_copies(options))
     return "";
   return "note: this trial took " + recovery_text(std::chrono::floor<Millis>(time)) + ". --parallel " +
          std::to_string(std::min(cores, kMostSuggested)) +
@@ -226,7 +229,7 @@ std::string parallel_suggestion(const TrialOptions& options, const TrialAnswer& 
 }
 
 TrialAnswer run_parallel_trial(const TrialOptions& options) {
-  if (!options.fault.empty() || !live_key_error(options).empty()) return run_trial(options);
+  if (!options.fault.empty() || !check_no_live_key(options)) return run_trial(options);
   if (options.copies == 1) {
     const auto start = std::chrono::steady_clock::now();
     TrialAnswer answer = run_trial(options);
@@ -235,8 +238,8 @@ TrialAnswer run_parallel_trial(const TrialOptions& options) {
     if (!note.empty()) options.say(note);
     return answer;
   }
-  if (const std::string obstacle = obstacle_to_copies(options); !obstacle.empty())
-    return run_serially(options, obstacle);
+  if (const auto checked = check_options_for_copies(options); !checked)
+    return run_serially(options, checked.error());
   try {
     if (auto refusal = refusal_of_occupied_store(options)) return std::move(*refusal);
     allow_given_texts(options);

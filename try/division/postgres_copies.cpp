@@ -1,5 +1,6 @@
 // Copies a database on its own server, with CREATE DATABASE ... TEMPLATE.
 #include <boost/algorithm/string.hpp>
+#include <expected>
 #include <fstream>
 #include <random>
 
@@ -35,14 +36,14 @@ std::string postgres_obstacle(std::string output) {
 
 }  // namespace
 
-std::string copy_postgres(std::vector<TrialOptions>& copies, const ProcessGuard& guard) {
+std::expected<void, std::string> copy_postgres(std::vector<TrialOptions>& copies, const ProcessGuard& guard) {
   const TrialOptions options = copies.front();
-  if (options.setting("database").empty()) return "";
+  if (options.setting("database").empty()) return {};
   Loop checks;
   const DatabaseAddress original = checked_database(options, checks);
-  if (!checks.is_ok()) return checks.ending().trouble;
-  if (const std::string client = kPostgres.missing_client(); !client.empty())
-    return "copying the database needs " + client;
+  if (!checks.is_ok()) return std::unexpected(checks.ending().trouble);
+  if (const auto checked = kPostgres.check_client(); !checked)
+    return std::unexpected("copying the database needs " + checked.error());
   const auto must_stop = [&] { return options.interrupted() || checks.now() > kCopyTime; };
   const auto execute = [&](const std::string& sql) {
     return run_to_end(
@@ -50,21 +51,21 @@ std::string copy_postgres(std::vector<TrialOptions>& copies, const ProcessGuard&
         must_stop);
   };
   if (const CommandResult parts = execute(kUncopiedParts); !parts.succeeded || !parts.output.empty())
-    return postgres_obstacle(parts.output);
+    return std::unexpected(postgres_obstacle(parts.output));
   const std::string from = " template \"" + boost::replace_all_copy(original.name, "\"", "\"\"") + '"';
   std::random_device random;
   for (TrialOptions& copy : copies) {
     const std::string name = "ackboard_test_copy_" + std::to_string(random()) + std::to_string(random());
     if (!(std::ofstream(copy.copy->folder + ".cleanup")
           << drop_script(original, name, options) << std::flush))
-      return "Ackboard cannot write to " + guard.folder();
+      return std::unexpected("Ackboard cannot write to " + guard.folder());
     if (const CommandResult created = execute(("create database " + name).append(from)); !created.succeeded)
-      return postgres_obstacle(created.output);
+      return std::unexpected(postgres_obstacle(created.output));
     DatabaseAddress own = database_of(options);
     copy.copy->database = std::exchange(own.name, name);
     copy.settings["database"] = own.text_as_given();
   }
-  return "";
+  return {};
 }
 
 }  // namespace ackboard::trial

@@ -1,5 +1,6 @@
 // Starts a Redis server for each copy, from a dump of the original.
 #include <boost/algorithm/string.hpp>
+#include <expected>
 #include <filesystem>
 #include <fstream>
 #include <thread>
@@ -94,31 +95,31 @@ bool is_redis_proxy(const std::string& name, const std::string& address) {
          (url.scheme == "redis" || (url.scheme.empty() && url.port && boost::icontains(name, "redis")));
 }
 
-std::string copy_redis(std::vector<TrialOptions>& copies, const ProcessGuard& guard) {
+std::expected<void, std::string> copy_redis(std::vector<TrialOptions>& copies, const ProcessGuard& guard) {
   const TrialOptions options = copies.front();
   std::map<std::pair<std::string, int>, std::vector<int>> ports;  // two proxies may lead to one server
   for (TrialOptions& copy : copies) copy.settings["proxy"].clear();
   for (const auto& [name, address] : options.pairs("proxy")) {
     if (redis_program("server").empty() || redis_program("cli").empty())
-      return "copying Redis needs redis-server and redis-cli on this machine";
+      return std::unexpected("copying Redis needs redis-server and redis-cli on this machine");
     Loop checks;
     Url url = proxy_url(address);
     url.port = url.port.value_or(6379);
     url.host = resolve_allowed("the server " + name, url.host, options, checks);
-    if (!checks.is_ok()) return checks.ending().trouble;
+    if (!checks.is_ok()) return std::unexpected(checks.ending().trouble);
     std::vector<int>& own = ports[{is_loopback(url.host) ? "" : url.host, *url.port}];
     RedisOriginal original(url, guard, [&] { return options.interrupted() || checks.now() > kCopyTime; });
     if (own.empty() && !original.read())
-      return "copying the server of --proxy " + name +
-             " needs the commands CONFIG and SYNC, as the default user";
+      return std::unexpected("copying the server of --proxy " + name +
+                             " needs the commands CONFIG and SYNC, as the default user");
     while (own.size() < copies.size()) {
       if (own.emplace_back(original.start_copy()) == 0)
-        return "redis-server did not start with the data of --proxy " + name;
+        return std::unexpected("redis-server did not start with the data of --proxy " + name);
     }
     for (std::size_t index = 0; index < copies.size(); ++index)
       copies[index].add_pair("proxy", proxy_at_port(name, url, own[index]));
   }
-  return "";
+  return {};
 }
 
 }  // namespace ackboard::trial

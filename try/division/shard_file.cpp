@@ -6,6 +6,7 @@
 #include <boost/algorithm/string.hpp>
 #include <boost/crc.hpp>
 #include <charconv>
+#include <expected>
 #include <filesystem>
 
 #include "io/files/whole_file.hpp"
@@ -224,21 +225,25 @@ std::string shard_file_text(ShardFile file, std::string_view version, const Secr
 
 bool is_shard_file(std::string_view text) { return text.starts_with(kShardTitle); }
 
-std::string read_shard_file(std::string_view text, std::string_view version, ShardFile& file) {
+std::expected<ShardFile, std::string> read_shard_file(std::string_view text, std::string_view version) {
   constexpr const char* kOtherVersion = "was written by another version of Ackboard";
-  if (!is_shard_file(text)) return "is not a shard of a trial";
+  if (!is_shard_file(text)) return std::unexpected("is not a shard of a trial");
   std::vector<std::string> lines;
   boost::split(
       lines, text, [](char each) { return each == '\r' || each == '\n'; }, boost::token_compress_on);
   if (lines.back().empty()) lines.pop_back();
-  if (lines.size() > 1 && lines[0].substr(kShardTitle.size()) != version) return kOtherVersion;
-  if (lines.size() != 3 || lines[2] != "end " + checksum_of(lines[1])) return "is truncated or damaged";
+  if (lines.size() > 1 && lines[0].substr(kShardTitle.size()) != version)
+    return std::unexpected(kOtherVersion);
+  if (lines.size() != 3 || lines[2] != "end " + checksum_of(lines[1]))
+    return std::unexpected("is truncated or damaged");
   try {
     Archive archive{std::string_view(lines[1])};
+    ShardFile file;
     archive.transfer(file);
-    return archive.is_at_end() ? "" : kOtherVersion;
+    if (!archive.is_at_end()) return std::unexpected(kOtherVersion);
+    return file;
   } catch (const std::invalid_argument&) {
-    return kOtherVersion;
+    return std::unexpected(kOtherVersion);
   }
 }
 

@@ -1,6 +1,8 @@
 // The file in which a shard or a parallel copy hands on its result. Only the release that wrote it reads it.
 #pragma once
 
+#include <expected>
+
 #include "try/division/shard.hpp"
 #include "try/secrets/secrets.hpp"
 
@@ -19,8 +21,8 @@ struct ShardFile {
 // Every text is masked, unless `secrets` is null.
 std::string shard_file_text(ShardFile file, std::string_view version, const Secrets* secrets);
 bool is_shard_file(std::string_view text);
-// Returns an error that follows the file's name, or an empty string.
-std::string read_shard_file(std::string_view text, std::string_view version, ShardFile& file);
+// Parses a shard file that this version wrote. An error is a phrase that follows the file's name.
+std::expected<ShardFile, std::string> read_shard_file(std::string_view text, std::string_view version);
 
 // Addresses and paths may differ between machines, so they are no part of it.
 std::map<std::string, std::string> identity_of(const TrialOptions& options);

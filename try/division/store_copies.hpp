@@ -2,6 +2,8 @@
 // are only read. The guard removes the copies, also if Ackboard is killed.
 #pragma once
 
+#include <expected>
+
 #include "try/process/processes.hpp"
 #include "try/trial.hpp"
 
@@ -13,14 +15,14 @@ inline constexpr std::chrono::seconds kCopyTime{60};
 // Whether each copy starts its own temporary servers, and so can have its own clock.
 bool copies_start_servers(const TrialOptions& options);
 
-// Each function returns the reason why the trial must run serially, or an empty string.
+// The error of each function is the reason why the trial must run serially.
 
-// What the options alone show.
-std::string obstacle_to_copies(const TrialOptions& options);
+// Fails if the options alone rule out copies.
+std::expected<void, std::string> check_options_for_copies(const TrialOptions& options);
 
 // These change the options of each copy, whose folder must exist, so that they name its own stores.
-std::string copy_postgres(std::vector<TrialOptions>& copies, const ProcessGuard& guard);
-std::string copy_redis(std::vector<TrialOptions>& copies, const ProcessGuard& guard);
+std::expected<void, std::string> copy_postgres(std::vector<TrialOptions>& copies, const ProcessGuard& guard);
+std::expected<void, std::string> copy_redis(std::vector<TrialOptions>& copies, const ProcessGuard& guard);
 
 // Whether a --proxy leads to Redis, by its name or its URL.
 bool is_redis_proxy(const std::string& name, const std::string& address);

@@ -28,7 +28,7 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, TrialProtecti
                                             History* record) {
   std::optional<SharedClock> clock;
   if (options.setting("real-time").empty() && options.why_real_time.empty()) {
-    options.why_real_time = obstacle_to_skipping(options);
+    options.why_real_time = check_time_skipping(options).error_or("");
     options.means_to_skip = options.why_real_time.empty() && relies_on_clock(options);
     if (options.why_real_time.empty()) options.why_real_time = clock.emplace().error();
   }
@@ -79,8 +79,9 @@ TrialAnswer run_attempts(TrialOptions options, History* record) {
     TrialProtection protection(options);
     if (!protection.error().empty()) return refused_answer(options, protection.error());
     answer = run_with_servers(options, protection, record);
-    if (const std::string error = answer ? protection.keep_files() : ""; !error.empty())
-      static_cast<Ending&>(*answer) = {TrialEnd::harness_fault, error, "", ""};
+    if (!answer) continue;
+    if (const auto kept = protection.keep_files(); !kept)
+      static_cast<Ending&>(*answer) = {TrialEnd::harness_fault, kept.error(), "", ""};
   }
   answer->time = time_sheet().spent();
   return std::move(*answer);

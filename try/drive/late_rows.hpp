@@ -12,7 +12,7 @@ struct LateColumn {
   std::string name;  // empty for the number of rows
   bool is_shared = false;
 
-  friend auto operator<=>(const LateColumn&, const LateColumn&) = default;  // NOLINT(*-use-nullptr)
+  friend auto operator<=>(const LateColumn&, const LateColumn&) = default;
 };
 
 using LateColumns = std::set<LateColumn>;

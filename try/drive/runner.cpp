@@ -1,5 +1,7 @@
 #include "try/drive/runner.hpp"
 
+#include <expected>
+
 #include "try/core/cause_ids.hpp"
 #include "try/core/compare/expiring_keys.hpp"
 #include "try/core/compare/runs.hpp"
@@ -65,13 +67,13 @@ class Runner {
     const Events events = events_of(options);
     const bool sends_events = source_has(options, SourceProperty::sends_events);
     if (!events.error.empty()) loop_.refuse(events.error);
-    if (const std::string error = stateless_error(options); !error.empty()) loop_.refuse(error);
+    if (const auto checked = check_stateless_option(options); !checked) loop_.refuse(checked.error());
     FurtherFaults& further = history_.traits.further;
     const std::string account = options.setting("account"), given = options.setting("payload");
     const std::string payload = sends_events    ? events.usual
                                 : given.empty() ? std::string(source_of(options).payload)
                                                 : given;
-    if (const std::string error = account_error(payload, account); !error.empty()) loop_.refuse(error);
+    if (const auto checked = check_account_field(payload, account); !checked) loop_.refuse(checked.error());
     further.relates =
         can_relate(payload, sends_events && !events.second.empty(), account) || setup_names_customer(options);
     further.may_reject_related = events.may_reject_related;
@@ -288,23 +290,25 @@ class Runner {
                                     ? " This was the first message of --sequence, because your consumer had "
                                       "rejected the usual one alone."
                                     : "";
-    if (!error.empty()) loop_.fail(TrialEnd::guest_failed, error + context, supervisor_.last_output());
+    loop_.fail(TrialEnd::guest_failed, error + context, supervisor_.last_output());
   }
 
   // Effects that break the contract are a verdict, also if they leave nothing to inject faults into.
   void learn_baseline() {
     history_.baseline = baseline_of(options_, history_);
     history_.baseline.usual_run = run_with_usual_steps(options_, history_);
-    const std::string error = baseline_error(history_);
+    const auto checked = check_baseline(history_);
     // The first payment may have created an object at a mocked API, which the later ones only update.
-    if (!error.empty() && error == nothing_to_compare(history_) && !options_.setting("mock").empty() &&
+    if (!checked && checked.error() == nothing_to_compare(history_) && !options_.setting("mock").empty() &&
         !history_.fault_free().jobs.front().charges.empty())
       known_.separates_api_objects = true;
     const auto wrong = wrong_effects(history_);
     const bool is_whole = options_.share == nullptr;
     if (wrong.empty() ||
-        (error.empty() && !(options_.stops_early() && is_whole && !needs_fault_free_run(history_))))
-      return reject_consumer(error);
+        (checked && !(options_.stops_early() && is_whole && !needs_fault_free_run(history_)))) {
+      if (!checked) reject_consumer(checked.error());
+      return;
+    }
     has_early_verdict_ = is_whole && loop_.is_ok();
     if (!has_early_verdict_) reject_consumer("even without a fault, " + wrong.begin()->second);
   }
@@ -334,7 +338,7 @@ class Runner {
     for (const Job& job : run.jobs) after_ack = std::max(after_ack, job.work_after_ack());
     for (const auto& service : services_) {
       if (run.exits > 0 && service->is_bypassed())
-        reject_consumer(service->baseline_error() + " It also exited without a fault.");
+        reject_consumer(service->check_baseline().error_or("") + " It also exited without a fault.");
     }
     if (loop_.is_ok() && run.is_stuck && !run.moments.empty() && !run.jobs.front().is_settled &&
         !options_.probes && has_message_before_usual(options_))
@@ -343,7 +347,9 @@ class Runner {
       reject_consumer("your consumer fails even without a fault: " + run.trouble + "." +
                       first_run_.hints_for(run, is_start_overdue_));
     if (loop_.is_ok() && !options_.probes && judge_early_job()) co_return;
-    for (const auto& service : services_) reject_consumer(service->baseline_error());
+    for (const auto& service : services_) {
+      if (const auto checked = service->check_baseline(); !checked) reject_consumer(checked.error());
+    }
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();
     learn_baseline();
@@ -380,8 +386,9 @@ class Runner {
   Task<> reject_if_erased() {
     if (!loop_.is_ok()) co_return;
     const Snapshot now = co_await supervisor_.stores.read();
-    const std::string error = erased_tables_error(options_, history_, supervisor_.stores.at_start(), now);
-    if (!error.empty()) loop_.refuse(error);
+    if (const auto checked = check_erased_tables(options_, history_, supervisor_.stores.at_start(), now);
+        !checked)
+      loop_.refuse(checked.error());
   }
 
   // Many applications create their tables when they start. The failed --setup may have left rows, so the
@@ -473,10 +480,12 @@ class Runner {
 
   void check_clock(Run& run, const Consumer& consumer) {
     if (run.is_baseline()) {
-      const std::string why = consumer.is_external() ? "Ackboard cannot shift the clock with --start"
-                                                     : why_clock_stays(consumer.group, guard_.folder());
-      history_.traits.further.shifts_clock = why.empty();
-      if (!why.empty()) history_.traits.gaps.insert("date-based keys and expiring records (" + why + ")");
+      const auto checked = consumer.is_external()
+                               ? std::unexpected("Ackboard cannot shift the clock with --start")
+                               : check_clock_shift(consumer.group, guard_.folder());
+      history_.traits.further.shifts_clock = checked.has_value();
+      if (!checked)
+        history_.traits.gaps.insert("date-based keys and expiring records (" + checked.error() + ")");
     } else if (run.is_next_day && !consumer.is_dead && !has_shifted_clock(consumer.group)) {
       run.gap = "date-based keys and expiring records (your consumer did not load Ackboard's clock)";
     }

@@ -2,6 +2,9 @@
 
 #include <unistd.h>
 
+#include <expected>
+#include <format>
+
 #include "try/process/protection.hpp"
 #include "try/process/shared_access.hpp"
 #include "try/sql_or_shell.hpp"
@@ -29,8 +32,9 @@ Task<> serve_command(std::shared_ptr<SystemCallWatch> watch, Caller caller, cons
     const Ruling ruling = protection.enforce(*watch, *call, caller);
     if (!ruling.denial.empty()) caller.stop(ruling.denial, group);
     if (ruling.action != Ruling::Action::allow) continue;
-    const std::string shared = checks_sharing ? shared_access_of(*call, *options, 0) : "";
-    if (!shared.empty()) loop->refuse("the --" + caller.option + " command " + shared);
+    const auto checked =
+        checks_sharing ? check_stays_in_copy(*call, *options, 0) : std::expected<void, std::string>();
+    if (!checked) loop->refuse(std::format("the --{} command {}", caller.option, checked.error()));
     if (call->kind == SystemCall::Kind::exec && gains_privileges(call->program, call->thread)) {
       protection.privileged_commands.insert(caller.option);
       if (options->copy)
@@ -38,7 +42,7 @@ Task<> serve_command(std::shared_ptr<SystemCallWatch> watch, Caller caller, cons
       loop->fail(TrialEnd::interrupted);
       kill_group(group);
     }
-    watch->resume(*call, shared.empty() ? 0 : EACCES);
+    watch->resume(*call, checked ? 0 : EACCES);
   }
 }
 
@@ -47,7 +51,7 @@ Task<> serve_command(std::shared_ptr<SystemCallWatch> watch, Caller caller, cons
 Launch watched_command(const std::string& option, const std::string& script, Launch command,
                        const TrialOptions& options, Loop& loop) {
   Protection& protection = *options.protection;
-  if (!protection.privileged_commands.contains(option) && watch_obstacle().empty()) {
+  if (!protection.privileged_commands.contains(option) && check_call_watch()) {
     Caller caller{option, command.environment};
     caller.given.emplace_back("", options.setting(option));
     caller.is_sql_client = is_plain_sql(script) || is_list_of_sql_files(script);

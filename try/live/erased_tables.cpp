@@ -1,5 +1,8 @@
 #include "try/live/erased_tables.hpp"
 
+#include <expected>
+#include <format>
+
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/first_effects.hpp"
@@ -69,8 +72,8 @@ std::set<StorePlace> erased_before_delivery(const History& history, const std::v
 
 }  // namespace
 
-std::string erased_tables_error(const TrialOptions& options, History& history, const Snapshot& before,
-                                const Snapshot& after) {
+std::expected<void, std::string> check_erased_tables(const TrialOptions& options, History& history,
+                                                     const Snapshot& before, const Snapshot& after) {
   const std::vector<RowChange> changes = changes_between(before, after, {});
   const CompareRule rule(options.setting("compare"));
   const bool is_first = history.runs.size() == 1;
@@ -91,14 +94,13 @@ std::string erased_tables_error(const TrialOptions& options, History& history, c
       names.push_back(place.name);
     }
   }
-  if (names.empty()) return "";
-  return (is_first ? "the start of your consumer erased the rows of --setup in "
-                   : "a restart of your consumer erased the finished payments in ") +
-         listed(names) +
-         ". Make it keep its tables; in Hibernate, replace create-drop or drop-and-create with update. If "
-         "those rows are "
-         "temporary, add --compare \"not " +
-         names.front() + "\".";
+  if (names.empty()) return {};
+  return std::unexpected(
+      std::format("{}{}. Make it keep its tables; in Hibernate, replace create-drop or drop-and-create with "
+                  "update. If those rows are temporary, add --compare \"not {}\".",
+                  is_first ? "the start of your consumer erased the rows of --setup in "
+                           : "a restart of your consumer erased the finished payments in ",
+                  listed(names), names.front()));
 }
 
 }  // namespace ackboard::trial

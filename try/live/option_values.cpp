@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <expected>
 
 #include "io/text/unit_text.hpp"
 #include "try/core/net/address.hpp"
@@ -45,7 +46,7 @@ TimeOption startup_option(const TrialOptions& options) {
 }
 
 bool may_skip_time(const TrialOptions& options) {
-  return options.setting("real-time").empty() && obstacle_to_skipping(options).empty();
+  return options.setting("real-time").empty() && check_time_skipping(options).has_value();
 }
 
 Url webhook_url(const TrialOptions& options) {
@@ -53,45 +54,55 @@ Url webhook_url(const TrialOptions& options) {
   return Url(given.starts_with('/') ? "http://127.0.0.1" + given : given);
 }
 
-std::string webhook_error(const TrialOptions& options) {
+std::expected<void, std::string> check_webhook_option(const TrialOptions& options) {
   const Url url = webhook_url(options);
-  if (url.scheme == "https") return "Ackboard sends events without TLS: use http:// instead of https://";
+  if (url.scheme == "https")
+    return std::unexpected("Ackboard sends events without TLS: use http:// instead of https://");
   if (url.scheme != "http")
-    return "the webhook must be http://127.0.0.1:PORT/PATH, or /PATH if your consumer listens on $PORT";
+    return std::unexpected(
+        "the webhook must be http://127.0.0.1:PORT/PATH, or /PATH if your consumer listens on $PORT");
   if (!url.credentials.empty() || (!is_loopback(url.host) && options.setting("start").empty()))
-    return "Ackboard sends events only to this machine: the URL must start with http://127.0.0.1";
-  return url.has_bad_port() ? "the webhook's port must be a number from 1 to 65535" : "";
+    return std::unexpected(
+        "Ackboard sends events only to this machine: the URL must start with http://127.0.0.1");
+  if (url.has_bad_port()) return std::unexpected("the webhook's port must be a number from 1 to 65535");
+  return {};
 }
 
-std::string provider_error(const TrialOptions& options) {
+std::expected<void, std::string> check_provider_name(const TrialOptions& options) {
   const std::string name = options.setting("provider");
-  if (std::ranges::count(kProductNames, name) > 0) return "";
-  return "there is no provider \"" + name + "\": use stripe, paypal or checkout_com";
+  if (std::ranges::count(kProductNames, name) > 0) return {};
+  return std::unexpected("there is no provider \"" + name + "\": use stripe, paypal or checkout_com");
 }
 
-std::string listen_error(const std::string& name, const std::string& port) {
+std::expected<void, std::string> check_listen_port(const std::string& name, const std::string& port) {
   std::uint16_t number = 0;
   const char* const end = port.data() + port.size();
-  if (std::from_chars(port.data(), end, number).ptr == end && number != 0) return "";
-  return "--listen " + name + " needs a port from 1 to 65535";
+  if (std::from_chars(port.data(), end, number).ptr == end && number != 0) return {};
+  return std::unexpected("--listen " + name + " needs a port from 1 to 65535");
 }
 
-std::string kafka_broker_error(const Url& url) {
+std::expected<void, std::string> check_kafka_url(const Url& url) {
   if (url.scheme == "kafka" && !url.has_bad_port() && url.credentials.empty() && !url.host.empty() &&
       url.host.find(',') == std::string::npos)
-    return "";
-  return "with --kafka, --broker must be kafka://HOST:PORT: one test broker, without TLS or SASL";
+    return {};
+  return std::unexpected(
+      "with --kafka, --broker must be kafka://HOST:PORT: one test broker, without TLS or SASL");
 }
 
-std::string sqs_name_error(const TrialOptions& options) {
-  if (options.setting("sqs").find_first_of(":/") == std::string::npos) return "";
-  return "--sqs takes the name of a queue, such as payments. Give the emulator's URL with --emulator";
+std::expected<void, std::string> check_sqs_option(const TrialOptions& options) {
+  if (options.setting("sqs").find_first_of(":/") == std::string::npos) return {};
+  return std::unexpected(
+      "--sqs takes the name of a queue, such as payments. Give the emulator's URL with --emulator");
 }
 
 bool OptionErrors::check(const char* option, const std::string& error) {
   if (!error.empty() && std::ranges::count(errors_, error, &OptionError::text) == 0)
     errors_.push_back({option, error});
   return error.empty();
+}
+
+bool OptionErrors::check(const char* option, const std::expected<void, std::string>& result) {
+  return result || check(option, result.error());
 }
 
 }  // namespace ackboard::trial

@@ -2,6 +2,8 @@
 // means none.
 #pragma once
 
+#include <expected>
+
 #include "try/core/timeouts.hpp"
 #include "try/core/url.hpp"
 #include "try/trial.hpp"
@@ -20,11 +22,11 @@ TimeOption startup_option(const TrialOptions& options);
 bool may_skip_time(const TrialOptions& options);
 
 Url webhook_url(const TrialOptions& options);
-std::string webhook_error(const TrialOptions& options);
-std::string provider_error(const TrialOptions& options);
-std::string listen_error(const std::string& name, const std::string& port);
-std::string kafka_broker_error(const Url& url);
-std::string sqs_name_error(const TrialOptions& options);
+std::expected<void, std::string> check_webhook_option(const TrialOptions& options);
+std::expected<void, std::string> check_provider_name(const TrialOptions& options);
+std::expected<void, std::string> check_listen_port(const std::string& name, const std::string& port);
+std::expected<void, std::string> check_kafka_url(const Url& url);
+std::expected<void, std::string> check_sqs_option(const TrialOptions& options);
 
 struct OptionError {
   std::string option, text;
@@ -33,7 +35,9 @@ struct OptionError {
 // Keeps each text once.
 class OptionErrors {
  public:
-  // Returns whether there is no error.
+  // Records the error, if there is one, and returns whether there is none.
+  bool check(const char* option, const std::expected<void, std::string>& result);
+  // Takes the error that a parsed option stores, such as TimeOption::error. An empty text is no error.
   bool check(const char* option, const std::string& error);
   [[nodiscard]] const std::vector<OptionError>& all() const { return errors_; }
 

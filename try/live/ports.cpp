@@ -112,7 +112,7 @@ void Ports::add_usual_port(const std::string& name, int number) {
 void Ports::open(const std::string& name, const std::string& port) {
   if (fixed_.contains(name)) return loop.refuse("--listen gives two ports for " + name);
   FixedPort& fixed = fixed_[name];
-  if (const std::string error = listen_error(name, port); !error.empty()) return loop.refuse(error);
+  if (const auto checked = check_listen_port(name, port); !checked) return loop.refuse(checked.error());
   fixed.number = static_cast<std::uint16_t>(std::stoi(port));
   // "localhost" may mean either address, but a machine need not have IPv6.
   for (const tcp::endpoint& endpoint : {tcp::endpoint(listen_address(options), fixed.number),

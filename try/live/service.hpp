@@ -2,6 +2,8 @@
 // events to the injector and records effects in their jobs. Its constructor fails the trial on a bad option.
 #pragma once
 
+#include <expected>
+
 #include "try/live/injector.hpp"
 #include "try/live/ports.hpp"
 #include "try/live/snapshot.hpp"
@@ -27,8 +29,8 @@ class Service {
   [[nodiscard]] virtual std::string obstacles() const { return ""; }
   // Whether the consumer connected to some server directly, and never to this proxy.
   [[nodiscard]] virtual bool is_bypassed() const { return false; }
-  // Why a successful fault-free run is of no use, such as a consumer that bypassed the proxy.
-  [[nodiscard]] virtual std::string baseline_error() const { return ""; }
+  // Fails if a successful fault-free run is of no use, for example because the consumer bypassed the proxy.
+  [[nodiscard]] virtual std::expected<void, std::string> check_baseline() const { return {}; }
   // A store adds its tables, or the reason why it cannot. It must only read.
   virtual Task<> read_store(Snapshot& /*snapshot*/) { co_return; }
   // A store ends the lifetime of the key that has this row, if the key is one of its own.

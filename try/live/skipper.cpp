@@ -1,6 +1,7 @@
 #include "try/live/skipper.hpp"
 
 #include <algorithm>
+#include <expected>
 
 #include "try/core/judge/lost_clock.hpp"
 #include "try/core/known_queues.hpp"
@@ -88,24 +89,26 @@ bool relies_on_clock(const TrialOptions& options) {
 }
 
 // What a trial writes has dates in the future, so it must end with the trial.
-std::string obstacle_to_skipping(const TrialOptions& options) {
+std::expected<void, std::string> check_time_skipping(const TrialOptions& options) {
   const std::string_view source = source_of(options).selector.name;
   if (source_has(options, SourceProperty::uses_aws_api))
-    return "it skips no time with --" + std::string(source);
+    return std::unexpected("it skips no time with --" + std::string(source));
   if (!options.setting("broker").empty())
-    return "it skips time only on a broker of its own (leave out --broker)";
-  if (!options.setting("start").empty()) return "it cannot give its clock to a consumer of --start";
+    return std::unexpected("it skips time only on a broker of its own (leave out --broker)");
+  if (!options.setting("start").empty())
+    return std::unexpected("it cannot give its clock to a consumer of --start");
   const std::vector<std::string> servers = servers_of(options);
   if (options.copy && !options.copy->has_own_servers && !servers.empty())
-    return "the copies of --parallel share a server";
+    return std::unexpected("the copies of --parallel share a server");
   if (!relies_on_clock(options) && !options.setting("unprotected").empty())
-    return "dates in the future would stay in your files (leave out --unprotected)";
+    return std::unexpected("dates in the future would stay in your files (leave out --unprotected)");
   const auto is_temporary = [](const std::string& server) {
     return server == "temporary" || server.starts_with("temporary:");
   };
-  if (std::ranges::all_of(servers, is_temporary)) return "";
-  return "it can skip the waits for leases and retries only on servers of its own (--database temporary, "
-         "--proxy redis=temporary)";
+  if (std::ranges::all_of(servers, is_temporary)) return {};
+  return std::unexpected(
+      "it can skip the waits for leases and retries only on servers of its own (--database temporary, "
+      "--proxy redis=temporary)");
 }
 
 Skipper::Skipper(const TrialContext& context, Supervisor& supervisor)
@@ -151,8 +154,9 @@ void Skipper::use_real_time(const std::string& reason) {
 }
 
 void Skipper::check_clock_of(const Consumer& consumer) {
-  const std::string obstacle = is_on() ? Sleepers(*clock_, {consumer.group}).clock_obstacle() : "";
-  if (!obstacle.empty()) use_real_time(obstacle);
+  if (!is_on()) return;
+  if (const auto checked = Sleepers(*clock_, {consumer.group}).check_clock_use(); !checked)
+    use_real_time(checked.error());
 }
 
 bool Skipper::is_between_scheduled_runs() const {

@@ -4,6 +4,8 @@
 // Loop::now() stays on real time, and so do the steps of a delivery that the fault-free runs measure.
 #pragma once
 
+#include <expected>
+
 #include "try/live/supervisor.hpp"
 #include "try/process/clock/shared_clock.hpp"
 
@@ -11,8 +13,8 @@ namespace ackboard::trial {
 
 class Sleepers;
 
-// Why a trial with these options cannot skip time, or an empty string.
-std::string obstacle_to_skipping(const TrialOptions& options);
+// Fails if a trial with these options cannot skip time.
+std::expected<void, std::string> check_time_skipping(const TrialOptions& options);
 // Whether the trial has a server or a scheduled job. Without the clock, such a trial cannot rule out a lease.
 bool relies_on_clock(const TrialOptions& options);
 

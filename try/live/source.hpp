@@ -2,6 +2,8 @@
 // fails the trial on a bad option.
 #pragma once
 
+#include <expected>
+
 #include "try/core/fault_features.hpp"
 #include "try/live/service.hpp"
 
@@ -101,15 +103,16 @@ inline std::vector<Job*> jobs_of(Run& run, const std::vector<Message>& messages)
   return jobs;
 }
 
-// Makes a SourceKind::refusal_if_occupied of a coroutine.
-template <Task<> (*Check)(const TrialContext* context, std::string* refusal)>
-std::string refusal_by(const TrialOptions& options) {
+// Makes a SourceKind::check_unoccupied of a coroutine. An interruption abandons the coroutine, so it stores
+// an error in `result` as soon as it finds one.
+template <Task<> (*Check)(const TrialContext* context, std::expected<void, std::string>* result)>
+std::expected<void, std::string> run_store_check(const TrialOptions& options) {
   Loop loop;
   Recorder recorder(loop);
   const TrialContext context{options, loop, recorder};
-  std::string refusal;
-  loop.run_alone(Check(&context, &refusal), options.interrupted);
-  return refusal;
+  std::expected<void, std::string> result;
+  loop.run_alone(Check(&context, &result), options.interrupted);
+  return result;
 }
 
 template <class Implementation>

@@ -42,19 +42,19 @@ class OptionChecker : private OptionErrors {
     check("horizon", horizon_option(options_).error);
     check("outage", outage_option(options_).error);
     check("startup", startup_option(options_).error);
-    check("provider", provider_error(options_));
-    check("stripe-version", stripe_version_error(options_.setting("stripe-version")));
+    check("provider", check_provider_name(options_));
+    check("stripe-version", check_stripe_version_option(options_.setting("stripe-version")));
     check("mock", mocked_hosts_of(options_, Product::any).error);
-    check("stateless", stateless_error(options_));
+    check("stateless", check_stateless_option(options_));
   }
 
   void check_addresses() {
-    if (!check("", unsupported_address_error(options_))) return;
-    if (has("database")) check("database", database_option_error(options_));
-    check("database-setting", database_setting_error(options_));
+    if (!check("", check_supported_addresses(options_))) return;
+    if (has("database")) check("database", check_database_option(options_));
+    check("database-setting", check_database_settings(options_));
     for (const auto& [name, address] : options_.pairs("proxy"))
-      check("proxy", proxy_address_error(name, address));
-    for (const auto& [name, port] : options_.pairs("listen")) check("listen", listen_error(name, port));
+      check("proxy", check_proxy_address(name, address));
+    for (const auto& [name, port] : options_.pairs("listen")) check("listen", check_listen_port(name, port));
     for (const SourceKind* const source : Sources::all()) {
       if (source->check_options != nullptr) source->check_options(options_, *this);
     }
@@ -62,16 +62,16 @@ class OptionChecker : private OptionErrors {
 
   // Each step needs the result of the one before.
   bool expand_message() {
-    return check("objects", objects_error(options_)) && check("sequence", read_sequence(options_)) &&
+    return check("objects", check_objects_option(options_)) && check("sequence", read_sequence(options_)) &&
            check("payload", expand_message_of_source(options_)) &&
            check(has("github") ? "github" : "shopify", expand_sender(options_)) &&
            check("id", expand_captured_ids(options_)) && check("sequence", complete_sequence(options_)) &&
-           check("payload", missing_id_error(options_)) && check("event", events_of(options_).error);
+           check("payload", check_payment_ids(options_)) && check("event", events_of(options_).error);
   }
 
   void check_source() {
     if (has("payload") && !has("task"))
-      check("account", account_error(options_.setting("payload"), options_.setting("account")));
+      check("account", check_account_field(options_.setting("payload"), options_.setting("account")));
     if (const auto own = source_of(options_).check_message) own(options_, *this);
   }
 

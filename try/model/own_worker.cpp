@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <expected>
 #include <fstream>
 #include <set>
 #include <span>
@@ -41,35 +42,38 @@ bool has_notes_in_transactions(const Part& part) {
                                 [](const BoardStep& step) { return step.role == StepRole::calls; });
 }
 
-// What neither RabbitMQ nor the worker can do.
-std::string why_not(const Board& board, const Part& part) {
+// Fails if the board has something that RabbitMQ and Ackboard's own worker cannot do.
+std::expected<void, std::string> check_own_worker(const Board& board, const Part& part) {
   const ackboard::Link& link = board.links[index(part.links.front())];
   const auto& consumer = std::any_cast<const ConsumerParams&>(part.params);
-  if (link.loses_one_alone) return "the broker redelivers when a lease expires";
-  if (link.has_positions) return "the broker tracks offsets instead of acknowledgments";
+  if (link.loses_one_alone) return std::unexpected("the broker redelivers when a lease expires");
+  if (link.has_positions) return std::unexpected("the broker tracks offsets instead of acknowledgments");
   if (board.has_rows || board.has_undos || part.compensates() || !board.schedulers.empty())
-    return "the board has conditions, totals, compensation or a scheduler";
+    return std::unexpected("the board has conditions, totals, compensation or a scheduler");
   if (std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
         return step.role == StepRole::fetches || step.key == KeyOf::entity ||
                (step.role == StepRole::calls && step.sets);
       }))
-    return "the handler has a fetch, a key for the entity or a call that sets";
-  if (consumer.auto_ack) return "the worker uses auto-ack";
-  if (consumer.on_failure != OnFailure::requeue) return "the worker does not requeue failed messages";
-  if (consumer.ack_every > 1 || consumer.batch > 1) return "the worker acknowledges in batches";
+    return std::unexpected("the handler has a fetch, a key for the entity or a call that sets");
+  if (consumer.auto_ack) return std::unexpected("the worker uses auto-ack");
+  if (consumer.on_failure != OnFailure::requeue)
+    return std::unexpected("the worker does not requeue failed messages");
+  if (consumer.ack_every > 1 || consumer.batch > 1)
+    return std::unexpected("the worker acknowledges in batches");
   if (consumer.on_connection_loss == OnConnectionLoss::finish)
-    return "the worker continues after it loses its connection";
-  if (has_notes_in_transactions(part)) return "the worker keeps its deduplication records outside a database";
+    return std::unexpected("the worker continues after it loses its connection");
+  if (has_notes_in_transactions(part))
+    return std::unexpected("the worker keeps its deduplication records outside a database");
   if (std::none_of(part.steps.begin(), part.steps.end(),
                    [](const BoardStep& step) { return has_effect(step.role); }))
-    return "the handler has no effect";
+    return std::unexpected("the handler has no effect");
   const std::string_view program = own_worker_files().front().text;
   for (const BoardStep& step : part.steps) {
     const std::string name(step.kind->name);
     if (program.find("def " + name + "(self, step)") == program.npos)
-      return "the handler has the step " + name;
+      return std::unexpected("the handler has the step " + name);
   }
-  return "";
+  return {};
 }
 
 // Prints each id with 1 if it has each of so many effects once, with more if it has one more often.
@@ -113,7 +117,8 @@ OwnWorker own_worker_of(const Board& board, const std::string& folder, const Tri
   const auto part = std::find_if(board.parts.begin(), board.parts.end(), [&](const Part& each) {
     return !own.part.empty() && each.drafted == own.part;
   });
-  own.why_not = part == board.parts.end() ? "several components run a handler" : why_not(board, *part);
+  own.why_not = part == board.parts.end() ? "several components run a handler"
+                                          : check_own_worker(board, *part).error_or("");
   if (!own.why_not.empty()) return own;
   const std::string program = folder + "/worker.py", rows = folder + "/rows.db";
   std::ofstream(program) << own_worker_files().front().text;

@@ -158,8 +158,8 @@ class SectionReader {
   void read_hosts(const Member& option, const std::string& path) {
     const auto given = options_.pairs(option.name);
     const auto add_host = [&](ackboard::Place place, const std::string& text) {
-      const std::string host = text.substr(0, text.find('=')), error = mock_host_error(host);
-      if (!error.empty()) return add(place, path, error);
+      const std::string host = text.substr(0, text.find('='));
+      if (const auto checked = check_mock_host(host); !checked) return add(place, path, checked.error());
       if (std::ranges::none_of(given, [&](const auto& each) { return each.first == host; }))
         options_.add_pair(option.name, host == text ? text + "=" : text);
     };

@@ -4,6 +4,9 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include <expected>
+#include <format>
+
 #include "io/document/node_edit.hpp"
 #include "io/document/try_settings.hpp"
 #include "io/edit/text_edit.hpp"
@@ -66,15 +69,15 @@ std::string updated_settings(const std::string& text, const Node& written, const
 
 std::string text_of_settings(const std::string& path) { return as_utf8(read_whole_file(path).value_or("")); }
 
-// Returns an error.
-std::string replace_settings(const std::string& path, const Node& wanted) {
+// Fails if writing would replace a settings file that the user wrote or edited.
+std::expected<void, std::string> replace_settings(const std::string& path, const Node& wanted) {
   std::string text = text_of_settings(path);
   std::erase(text, '\r');  // Git may have changed the line endings
   if (is_settings_file(text) && text != document_text(parse_document(text).root.value()))
-    return path +
-           " was written or edited by hand, so --save does not replace it. Choose another name, or update "
-           "it: ackboard try " +
-           path + " --save " + path + " ...";
+    return std::unexpected(
+        std::format("{} was written or edited by hand, so --save does not replace it. Choose another name, "
+                    "or update it: ackboard try {} --save {} ...",
+                    path, path, path));
   return write_whole_file(path, document_text(wanted), FileKind::trial_settings);
 }
 
@@ -210,7 +213,7 @@ SettingsFile::Result SettingsFile::save(const TrialOptions& options) {
   const std::optional<Node> document = settings_document(wanted);
   if (!document) return {kNotUtf8, {}, {}};
   const FolderLock lock(path_);
-  if (use_ == Use::replace) return {replace_settings(path_, *document), result.left_out, {}};
+  if (use_ == Use::replace) return {replace_settings(path_, *document).error_or(""), result.left_out, {}};
   const std::string text = text_of_settings(path_);
   const std::optional<Node> written = parse_document(text).root;
   const bool is_scenario = written && written->find("board") != nullptr;

@@ -1,7 +1,9 @@
 #include "try/model/trial_board.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <filesystem>
+#include <format>
 
 #include "io/files/whole_file.hpp"
 #include "io/json/json.hpp"
@@ -59,15 +61,15 @@ void compare_with_board(trial::TrialAnswer& answer, TrialBoard& board, const tri
   }
 }
 
-std::string why_no_board_at(const std::string& path, const TrialBoard& board) {
+std::expected<void, std::string> check_board_path(const std::string& path, const TrialBoard& board) {
   std::error_code none;
   const bool is_mended = board.file && std::filesystem::equivalent(board.file->file, path, none);
   const std::string text = as_utf8(read_whole_file(path).value_or(""));
   if (!text.empty() && !is_mended && text.find(trial::kSeenByTrial) == std::string::npos)
-    return path +
-           " already exists, and its board would be overwritten. To update only its handler, name it before "
-           "--: ackboard try " +
-           path + " --write-board " + path + " -- ...";
+    return std::unexpected(
+        std::format("{} already exists, and its board would be overwritten. To update only its handler, name "
+                    "it before --: ackboard try {} --write-board {} -- ...",
+                    path, path, path));
   return why_unwritable(path, FileKind::scenario);
 }
 
@@ -123,24 +125,26 @@ std::string board_sentence(const trial::TrialAnswer& answer, const TrialBoard& b
          "\", so your consumer has a bug even if a search of that model passes.";
 }
 
-std::string write_board(const std::string& path, const trial::TrialAnswer& answer, const TrialBoard& board,
-                        const trial::TrialOptions& options) {
-  if (answer.rows.size() < 2) return "too few faults were tested to infer your consumer's handler";
-  if (!board.design) return "no handler of a board has the steps that Ackboard observed";
+std::expected<void, std::string> write_board(const std::string& path, const trial::TrialAnswer& answer,
+                                             const TrialBoard& board, const trial::TrialOptions& options) {
+  if (answer.rows.size() < 2)
+    return std::unexpected("too few faults were tested to infer your consumer's handler");
+  if (!board.design) return std::unexpected("no handler of a board has the steps that Ackboard observed");
   std::string text;
   if (board.file) {
     const auto changed = trial::with_design(board.file->text, board.part, *board.design);
     if (!changed)
-      return "the scenario does not say which component your consumer implements: set \"part\" in its "
-             "\"try\"";
+      return std::unexpected(
+          "the scenario does not say which component your consumer implements: set \"part\" in its "
+          "\"try\"");
     text = *changed;
   } else {
     text = document_text(*parse_document(trial::scenario_of(*board.design, answer, options).dump()).root);
   }
   const ReadResult read = read_scenario(text, {});
   if (!read.scenario)
-    return "the inferred handler does not fit this board: " + read.problems.front().path + ": " +
-           read.problems.front().message;
+    return std::unexpected(std::format("the inferred handler does not fit this board: {}: {}",
+                                       read.problems.front().path, read.problems.front().message));
   std::error_code none;
   const bool is_input = board.file && std::filesystem::equivalent(board.file->file, path, none);
   return write_whole_file(path, text, FileKind::scenario,

@@ -1,6 +1,7 @@
 // A trial beside the board of its scenario: where the two differ, and the board mended after what was seen.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 
@@ -25,12 +26,12 @@ void compare_with_board(trial::TrialAnswer& answer, TrialBoard& board, const tri
 std::string board_sentence(const trial::TrialAnswer& answer, const TrialBoard& board,
                            const std::string& written);
 
-// Why --write-board may not write there. Somebody's scenario is not replaced, only mended; empty: it may.
-std::string why_no_board_at(const std::string& path, const TrialBoard& board);
+// Fails if --write-board cannot write there, or would replace a scenario that the user wrote. It may update
+// the handler of the trial's own scenario.
+std::expected<void, std::string> check_board_path(const std::string& path, const TrialBoard& board);
 
-// --write-board: the scenario with the handler that was seen, or a new one. Returns why it could not; empty:
-// it is written.
-std::string write_board(const std::string& path, const trial::TrialAnswer& answer, const TrialBoard& board,
-                        const trial::TrialOptions& options);
+// Writes the file of --write-board: the trial's scenario with the observed handler, or else a new scenario.
+std::expected<void, std::string> write_board(const std::string& path, const trial::TrialAnswer& answer,
+                                             const TrialBoard& board, const trial::TrialOptions& options);
 
 }  // namespace ackboard

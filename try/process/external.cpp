@@ -5,7 +5,9 @@
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 #include <boost/algorithm/string/replace.hpp>
+#include <expected>
 #include <filesystem>
+#include <format>
 #include <fstream>
 #include <regex>
 #include <thread>
@@ -76,32 +78,38 @@ void advertise_address(Consumer& consumer, const TrialOptions& options) {
   }
 }
 
-std::string external_options_error(const TrialOptions& options) {
+std::expected<void, std::string> check_external_options(const TrialOptions& options) {
   const asio::ip::address_v4 address = listen_address(options);
   if (address.is_unspecified() || advertised_host(options).empty())
-    return "--address takes one IPv4 address of this machine, such as 172.17.0.1, or HOST=IP. The proxies "
-           "have no "
-           "authentication, so they do not listen on 0.0.0.0";
+    return std::unexpected(
+        "--address takes one IPv4 address of this machine, such as 172.17.0.1, or HOST=IP. The proxies have "
+        "no authentication, so they do not listen on 0.0.0.0");
   asio::io_context io;
   ErrorCode error;
   tcp::acceptor(io, tcp::v4()).bind({address, 0}, error);
-  if (error) return "cannot listen on --address " + address.to_string() + ": " + error.message();
+  if (error)
+    return std::unexpected(
+        std::format("cannot listen on --address {}: {}", address.to_string(), error.message()));
   const std::string start = options.setting("start"), signal = options.setting("signal");
-  if (start.empty())
-    return signal.empty() && options.setting("kill").empty() ? "" : "--signal and --kill need --start";
+  if (start.empty()) {
+    if (signal.empty() && options.setting("kill").empty()) return {};
+    return std::unexpected("--signal and --kill need --start");
+  }
   for (const auto& [name, value] : options.environment) {
     if (value.find('\n') != value.npos && boost::contains(start, "{env_file}"))
-      return "{env_file} cannot hold the line break in --env " + name +
-             ". Export the variable, and pass it on in --start";
+      return std::unexpected("{env_file} cannot hold the line break in --env " + name +
+                             ". Export the variable, and pass it on in --start");
   }
   if (!options.setting("worker").empty())
-    return "--worker cannot run beside --start: let that command start both";
-  if (!options.command.empty()) return "give either --start or a command after --, not both";
+    return std::unexpected("--worker cannot run beside --start: let that command start both");
+  if (!options.command.empty()) return std::unexpected("give either --start or a command after --, not both");
   if (signal.find("{signal}") == std::string::npos)
-    return "--start needs a --signal command with {signal}, such as \"docker kill --signal {signal} {name}\"";
+    return std::unexpected(
+        "--start needs a --signal command with {signal}, such as \"docker kill --signal {signal} {name}\"");
   if (start.find("{name}") == std::string::npos || signal.find("{name}") == std::string::npos)
-    return "--start and --signal must contain {name}, because two copies of your consumer can run at once";
-  return "";
+    return std::unexpected(
+        "--start and --signal must contain {name}, because two copies of your consumer can run at once");
+  return {};
 }
 
 void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& options,

@@ -2,6 +2,8 @@
 // start command, so the group shows the consumer's exit but not its CPU usage.
 #pragma once
 
+#include <expected>
+
 #include "try/process/consumer.hpp"
 #include "try/process/environment.hpp"
 #include "try/process/processes.hpp"
@@ -13,8 +15,8 @@ asio::ip::address_v4 listen_address(const TrialOptions& options);
 std::string advertised_host(const TrialOptions& options);
 // Replaces the loopback address in the variables that the source and the services have set.
 void advertise_address(Consumer& consumer, const TrialOptions& options);
-// Returns what is wrong with the options of external_options.hpp.
-std::string external_options_error(const TrialOptions& options);
+// Fails if an option of external_options.hpp is invalid, or conflicts with another option.
+std::expected<void, std::string> check_external_options(const TrialOptions& options);
 
 // With --start: names the consumer, writes its files, and makes `launch` run the start command.
 void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& options,

@@ -14,6 +14,7 @@
 #include <array>
 #include <cerrno>
 #include <cstdlib>
+#include <expected>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -134,11 +135,13 @@ void keep_connections_to_ourselves() {
 
 }  // namespace
 
-std::string unusable_folder_error() {
+std::expected<void, std::string> check_trial_folders() {
   std::error_code error;
-  if (std::filesystem::current_path(error).empty()) return "the working directory no longer exists";
-  if (access(std::filesystem::temp_directory_path(error).c_str(), W_OK | X_OK) == 0) return "";
-  return "Ackboard cannot write to the temporary folder. Set TMPDIR to a folder that exists and is writable";
+  if (std::filesystem::current_path(error).empty())
+    return std::unexpected("the working directory no longer exists");
+  if (access(std::filesystem::temp_directory_path(error).c_str(), W_OK | X_OK) == 0) return {};
+  return std::unexpected(
+      "Ackboard cannot write to the temporary folder. Set TMPDIR to a folder that exists and is writable");
 }
 
 ProcessGuard::ProcessGuard() {

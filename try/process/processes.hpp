@@ -8,6 +8,7 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <optional>
 #include <string>
@@ -20,8 +21,8 @@ namespace ackboard::trial {
 inline constexpr const char* kTrialFolderPrefix = "ackboard-try-";  // of ProcessGuard::folder()
 inline constexpr const char* kLookupLog = "/ackboard-lookups.log";  // in such a folder; see HostNames
 
-// Why no trial can run with this working directory or TMPDIR, or an empty string.
-std::string unusable_folder_error();
+// Fails if no trial can run with this working directory or TMPDIR.
+std::expected<void, std::string> check_trial_folders();
 
 class ProcessGuard {
  public:

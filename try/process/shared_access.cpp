@@ -1,5 +1,6 @@
 #include "try/process/shared_access.hpp"
 
+#include <expected>
 #include <filesystem>
 
 #include "try/process/clock/shared_clock.hpp"
@@ -54,23 +55,25 @@ bool is_stateless(const std::string& path) {
                              [&](const char* each) { return (path + "/").find(each) != std::string::npos; });
 }
 
-std::string shared_access_of(const SystemCall& call, const TrialOptions& options, std::uint16_t port) {
+std::expected<void, std::string> check_stays_in_copy(const SystemCall& call, const TrialOptions& options,
+                                                     std::uint16_t port) {
   using Kind = SystemCall::Kind;
   if (call.kind == Kind::bind && options.setting("isolate").empty() && call.server.port() != 0 &&
       call.server.port() != port)
-    return "listens on the fixed port " + std::to_string(call.server.port()) +
-           ". With --isolate, each copy has its own ports";
+    return std::unexpected("listens on the fixed port " + std::to_string(call.server.port()) +
+                           ". With --isolate, each copy has its own ports");
   if ((call.kind != Kind::change_file && call.kind != Kind::unix_socket) ||
       call.change == SystemCall::Change::attributes)
-    return "";
+    return {};
   std::string path = shared_path(call.file, call, options);
   if (path.empty()) path = shared_path(call.source, call, options);
-  if (path.empty()) return "";
+  if (path.empty()) return {};
   if (call.kind == Kind::unix_socket)
-    return "uses the Unix socket " + path + ", which its copies would share";
-  return "writes to " + path +
-         ", which its copies would share. Each copy has its own $TMPDIR, and its own view of the project and "
-         "of --view";
+    return std::unexpected("uses the Unix socket " + path + ", which its copies would share");
+  return std::unexpected(
+      "writes to " + path +
+      ", which its copies would share. Each copy has its own $TMPDIR, and its own view of the project and "
+      "of --view");
 }
 
 }  // namespace ackboard::trial

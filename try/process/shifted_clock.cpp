@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <expected>
 #include <fstream>
 #include <sstream>
 
@@ -18,15 +19,17 @@ bool has_loaded(pid_t process, const char* library) {
 
 }  // namespace
 
-std::string why_clock_stays(pid_t group, const std::string& folder) {
+std::expected<void, std::string> check_clock_shift(pid_t group, const std::string& folder) {
   constexpr std::array kLaunchers{"sudo", "ssh", "docker", "podman", "docker-compose"};
   for (const pid_t process : main_processes(group)) {
     if (!(has_loaded(process, "/libc.") || has_loaded(process, "/libc-")) ||
         is_go_file("/proc/" + std::to_string(process) + "/exe") ||
         std::ranges::count(kLaunchers, process_name(process)) > 0)
-      return "Ackboard cannot start a Go program, a static program or a container on another date";
+      return std::unexpected(
+          "Ackboard cannot start a Go program, a static program or a container on another date");
   }
-  return write_clock_preload(folder).empty() ? kNoClockPreload : "";
+  if (write_clock_preload(folder).empty()) return std::unexpected(kNoClockPreload);
+  return {};
 }
 
 void shift_clock(Consumer& consumer, const std::string& folder) {

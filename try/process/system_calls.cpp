@@ -6,6 +6,7 @@
 
 #include <climits>
 #include <cstdio>
+#include <expected>
 #include <filesystem>
 #include <fstream>
 
@@ -198,19 +199,20 @@ bool gains_privileges(const std::string& program, pid_t process) {
          (changes_group || getxattr(path.c_str(), "security.capability", nullptr, 0) > 0);
 }
 
-const std::string& watch_obstacle() {
-  static const std::string obstacle =
-      !has_recent_kernel() ? "it needs Linux 5.8 or later to watch system calls"
-      : !allows_listener()
-          ? "this system refuses a seccomp listener, as WSL 2 does in the network modes mirrored and Consomme"
-          : "";
-  return obstacle;
+std::expected<void, std::string> check_call_watch() {
+  static const auto result = []() -> std::expected<void, std::string> {
+    if (!has_recent_kernel()) return std::unexpected("it needs Linux 5.8 or later to watch system calls");
+    if (allows_listener()) return {};
+    return std::unexpected(
+        "this system refuses a seccomp listener, as WSL 2 does in the network modes mirrored and Consomme");
+  }();
+  return result;
 }
 
 bool is_paused_by_watch(pid_t thread) { return paused_threads.contains(thread); }
 
 std::function<void()> SystemCallWatch::prepare(WatchedCalls calls) {
-  if (!watch_obstacle().empty()) return {};
+  if (!check_call_watch()) return {};
   if (socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, channel_.data()) != 0)
     throw std::system_error(errno, std::generic_category(), "cannot create a socket");
   return [channel = channel_[1], calls] {
@@ -284,9 +286,8 @@ bool SystemCallWatch::respond(const SystemCall& /*call*/, std::int64_t /*result*
 }
 bool SystemCallWatch::replace_socket(const SystemCall& /*call*/, int /*socket*/) { return false; }
 bool is_paused_by_watch(pid_t /*thread*/) { return false; }
-const std::string& watch_obstacle() {
-  static const std::string obstacle = "it can watch system calls only on Linux, on x86-64 or ARM64";
-  return obstacle;
+std::expected<void, std::string> check_call_watch() {
+  return std::unexpected("it can watch system calls only on Linux, on x86-64 or ARM64");
 }
 
 #endif

@@ -4,6 +4,8 @@
 
 #include <sys/types.h>
 
+#include <expected>
+
 #include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
@@ -75,8 +77,8 @@ struct WatchedCalls {
   bool file_locks = false;  // flock()
 };
 
-// Why no process can be watched on this system, or an empty string.
-const std::string& watch_obstacle();
+// Fails if this system cannot watch the system calls of a process.
+std::expected<void, std::string> check_call_watch();
 // Whether the thread waits in a call that this process has received. After a signal, Linux shows such a
 // thread like one that waits for a disk.
 bool is_paused_by_watch(pid_t thread);
@@ -92,7 +94,7 @@ class SystemCallWatch : public std::enable_shared_from_this<SystemCallWatch> {
   SystemCallWatch& operator=(const SystemCallWatch&) = delete;
 
   // Returns the function that a new process must call before exec. That ends the process if it cannot be
-  // watched. The function is empty if the system has a watch_obstacle().
+  // watched. The function is empty if check_call_watch() fails.
   std::function<void()> prepare(WatchedCalls calls);
   // Call this after the launch. Returns false if the process is not watched.
   bool start();

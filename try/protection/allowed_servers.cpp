@@ -1,6 +1,7 @@
 #include "try/protection/allowed_servers.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/net/address.hpp"
@@ -56,16 +57,17 @@ bool Destination::is_at(const ServerLocation& location, HostNames& names) const 
                         : is_socket_of(socket, location);
 }
 
-std::string allowed_host_error(const TrialOptions& options) {
+std::expected<void, std::string> check_allowed_hosts(const TrialOptions& options) {
   for (const std::string& entry : options.allowed_hosts) {
     ErrorCode is_name;
     asio::ip::make_address(entry, is_name);
     const Url url("://" + entry);
     if (is_name && !is_socket_name(entry) &&
         (!url.rest.empty() || !url.credentials.empty() || url.has_bad_port()))
-      return "--allow-host takes HOST, HOST:PORT or the path of a Unix socket, without a scheme or a login";
+      return std::unexpected(
+          "--allow-host takes HOST, HOST:PORT or the path of a Unix socket, without a scheme or a login");
   }
-  return "";
+  return {};
 }
 
 AllowedServers::AllowedServers(const TrialOptions& options, HostNames& names)

@@ -1,6 +1,8 @@
 // The servers outside a trial that its options name, and that its processes may therefore reach.
 #pragma once
 
+#include <expected>
+
 #include "try/process/protection.hpp"
 #include "try/protection/host_names.hpp"
 #include "try/services/inherited/named_servers.hpp"
@@ -21,8 +23,8 @@ struct Destination {
   [[nodiscard]] bool is_at(const ServerLocation& location, HostNames& names) const;
 };
 
-// Why a value of --allow-host is invalid, or an empty string.
-std::string allowed_host_error(const TrialOptions& options);
+// Fails if a value of --allow-host is invalid.
+std::expected<void, std::string> check_allowed_hosts(const TrialOptions& options);
 
 class AllowedServers {
  public:

@@ -3,6 +3,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <expected>
+#include <format>
+
 #include "try/process/program_parts.hpp"
 #include "try/process/view/file_tree.hpp"
 #include "try/protection/connection_errors.hpp"
@@ -32,7 +35,8 @@ void for_outermost(const std::set<std::string>& paths, const std::function<void(
 
 }  // namespace
 
-TrialProtection::TrialProtection(TrialOptions options) : options_(std::move(options)), error_(obstacle()) {
+TrialProtection::TrialProtection(TrialOptions options)
+    : options_(std::move(options)), error_(check_requirements().error_or("")) {
   if (geteuid() == 0) chmod(guard_.folder().c_str(), 0711);  // the consumer may switch to another user
   if (!error_.empty() || !options_.setting("unprotected").empty()) return;
   try {
@@ -47,25 +51,30 @@ TrialProtection::TrialProtection(TrialOptions options) : options_(std::move(opti
   }
 }
 
-std::string TrialProtection::obstacle() const {
-  for (const std::string& error : {project_.error, temporary_folder_.error(), allowed_host_error(options_)}) {
-    if (!error.empty()) return error;
-  }
+std::expected<void, std::string> TrialProtection::check_requirements() const {
+  if (!project_.error.empty()) return std::unexpected(project_.error);
+  if (!temporary_folder_.error().empty()) return std::unexpected(temporary_folder_.error());
+  if (auto checked = check_allowed_hosts(options_); !checked) return checked;
   const std::string kept = options_.setting("keep-files");
-  if (!options_.setting("unprotected").empty())
-    return kept.empty() ? ""
-                        : "with --unprotected, the files stay where your consumer writes them, so leave out "
-                          "--keep-files";
-  if (!kept.empty() && options_.reviews) return "a review runs several trials, so leave out --keep-files";
+  if (!options_.setting("unprotected").empty()) {
+    if (kept.empty()) return {};
+    return std::unexpected(
+        "with --unprotected, the files stay where your consumer writes them, so leave out --keep-files");
+  }
+  if (!kept.empty() && options_.reviews)
+    return std::unexpected("a review runs several trials, so leave out --keep-files");
   if (std::error_code failed;
       !kept.empty() && entry_status(kept) && !(fs::is_directory(kept, failed) && fs::is_empty(kept, failed)))
-    return "--keep-files overwrites nothing, so give it a new or empty folder instead of " + kept;
-  if (!options_.setting("start").empty()) return unprotected_error("it cannot watch a consumer of --start");
-  if (!watch_obstacle().empty()) return unprotected_error(watch_obstacle());
+    return std::unexpected("--keep-files overwrites nothing, so give it a new or empty folder instead of " +
+                           kept);
+  if (!options_.setting("start").empty())
+    return std::unexpected(unprotected_error("it cannot watch a consumer of --start"));
+  if (const auto checked = check_call_watch(); !checked)
+    return std::unexpected(unprotected_error(checked.error()));
   const std::string program = options_.command.empty() ? "" : options_.command.front();
   if (gains_privileges(program_path(program), getpid()))
-    return unprotected_error(program + " needs privileges");
-  return "";
+    return std::unexpected(unprotected_error(program + " needs privileges"));
+  return {};
 }
 
 void TrialProtection::open_view() {
@@ -165,9 +174,9 @@ void TrialProtection::forget_denial() {
 }
 
 // A file outside the project keeps its whole path below the folder.
-std::string TrialProtection::keep_files() const {
+std::expected<void, std::string> TrialProtection::keep_files() const {
   const std::string folder = options_.setting("keep-files");
-  if (folder.empty() || !files_) return "";
+  if (folder.empty() || !files_) return {};
   try {
     fs::create_directories(folder);
     for_outermost(files_->changed(), [&](const std::string& path) {
@@ -177,9 +186,9 @@ std::string TrialProtection::keep_files() const {
       fs::create_directories(copy.parent_path());
       copy_tree(view_->reach(path), copy);
     });
-    return "";
+    return {};
   } catch (const fs::filesystem_error& error) {
-    return "cannot keep the files in " + folder + ": " + error.code().message();
+    return std::unexpected(std::format("cannot keep the files in {}: {}", folder, error.code().message()));
   }
 }
 

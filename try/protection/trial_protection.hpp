@@ -2,6 +2,8 @@
 // connections.
 #pragma once
 
+#include <expected>
+
 #include "try/protection/connection_rules.hpp"
 #include "try/protection/datagram_sinks.hpp"
 #include "try/protection/file_rules.hpp"
@@ -27,11 +29,11 @@ class TrialProtection : public Protection {
   void copy_changes_to(const View& other) const override;
 
   void forget_denial();
-  // Copies the changed files to the folder of --keep-files. Returns an error.
-  [[nodiscard]] std::string keep_files() const;
+  // Copies the changed files to the folder of --keep-files.
+  [[nodiscard]] std::expected<void, std::string> keep_files() const;
 
  private:
-  [[nodiscard]] std::string obstacle() const;
+  [[nodiscard]] std::expected<void, std::string> check_requirements() const;
   void open_view();
   void deny(std::string error, std::uint16_t port = 0);
   Ruling rule(const SystemCall& call, const Caller& caller);

@@ -367,7 +367,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   const ValueFilter filter(options);
   for (ObservedEffect& effect : answer.effects) {
     hide_evidence(effect.text);
-    if (effect.entry && !filter.objection_to(*effect.entry).empty()) effect.entry.reset();
+    if (effect.entry && !filter.check_effect(*effect.entry)) effect.entry.reset();
   }
   for (Question& question : answer.questions) {
     std::ranges::for_each(question.lines, hide_evidence);

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <boost/algorithm/string.hpp>
+#include <expected>
 #include <filesystem>
 
 #include "io/text/percent_coding.hpp"
@@ -101,27 +102,29 @@ std::string ValueFilter::without_secret(const std::string& name) const {
   return std::string(name.begin(), start).append("***").append(end, name.end());
 }
 
-std::string ValueFilter::objection_to_name(const std::string& name) const {
-  if (secrets_.has_older_text(name)) return "from an older row";
-  if (has_secret(name)) return "a secret";
-  if (has_mail_address(name)) return "an e-mail address";
-  return "";
+std::expected<void, std::string> ValueFilter::check_name(const std::string& name) const {
+  if (secrets_.has_older_text(name)) return std::unexpected("from an older row");
+  if (has_secret(name)) return std::unexpected("a secret");
+  if (has_mail_address(name)) return std::unexpected("an e-mail address");
+  return {};
 }
 
-std::string ValueFilter::objection_to_value(const std::string& value) const {
+std::expected<void, std::string> ValueFilter::check_value(const std::string& value) const {
   constexpr std::size_t kShortestPart = 8;  // a shorter setting is part of another text by chance
-  if (std::string objection = objection_to_name(value); !objection.empty()) return objection;
+  if (auto checked = check_name(value); !checked) return checked;
   if (!credentials_in(value).empty() || !random_words_in(value).empty() || has_digest(value))
-    return "perhaps a secret";
+    return std::unexpected("perhaps a secret");
   for (const auto& [local, origin] : local_values_) {
     if (is_filled_with(value, local) || (local.size() >= kShortestPart && boost::contains(value, local)))
-      return origin;
+      return std::unexpected(origin);
   }
   if (!folder_.empty() &&
       (value == folder_ || (value.starts_with('/') && boost::contains(value + "/", "/" + folder_ + "/"))))
-    return "the folder's name";
-  if (boost::contains(value, "127.0.0.1:") || boost::contains(value, "localhost:")) return "a local address";
-  return has_year_near(value, year_) ? "perhaps the year" : "";
+    return std::unexpected("the folder's name");
+  if (boost::contains(value, "127.0.0.1:") || boost::contains(value, "localhost:"))
+    return std::unexpected("a local address");
+  if (has_year_near(value, year_)) return std::unexpected("perhaps the year");
+  return {};
 }
 
 // Whether a distance such as "{now}+30d" leads to a date that the message or --setup spells out.
@@ -136,32 +139,33 @@ bool ValueFilter::is_given_date(const std::string& value) const {
   });
 }
 
-std::string ValueFilter::objection_to(const ContractEffect& effect) const {
+std::expected<void, std::string> ValueFilter::check_effect(const ContractEffect& effect) const {
   const PlacePattern& place = effect.place;
-  std::string objection = objection_to_name(place.name);
-  if (objection.empty() && place.selects_value())
-    objection = objection_to_value(place.selector.substr(place.column().size() + 1));
-  if (!objection.empty() || effect.number) return objection;
+  auto checked = check_name(place.name);
+  if (checked && place.selects_value())
+    checked = check_value(place.selector.substr(place.column().size() + 1));
+  if (!checked || effect.number) return checked;
   for (const auto& [local, origin] : local_values_) {
-    if (repeats_part_of(effect, Url(local))) return "from " + origin;
+    if (repeats_part_of(effect, Url(local))) return std::unexpected("from " + origin);
   }
-  if (effect.value.starts_with(kFromPresent)) return is_given_date(effect.value) ? "a fixed date" : "";
-  return objection_to_value(effect.value);
+  if (!effect.value.starts_with(kFromPresent)) return check_value(effect.value);
+  if (is_given_date(effect.value)) return std::unexpected("a fixed date");
+  return {};
 }
 
 std::string ValueFilter::as_pattern(const std::string& value) const {
   // A star would select every row, so a label such as "debug" stays even if a variable has that value.
   constexpr std::size_t kLongestLabel = 12;
   const bool is_label = value.size() <= kLongestLabel && boost::all(value, boost::is_lower()) &&
-                        value != folder_ && objection_to_name(value).empty();
-  if (is_label || objection_to_value(value).empty()) return value;
+                        value != folder_ && check_name(value).has_value();
+  if (is_label || check_value(value)) return value;
   std::vector<std::string> words;
   boost::split(words, value, boost::is_any_of(" "));
   for (std::string& word : words) {
-    if (!objection_to_value(word).empty()) word = "*";
+    if (!check_value(word)) word = "*";
   }
   const std::string pattern = boost::join(words, " ");
-  return objection_to_value(pattern).empty() ? pattern : "*";
+  return check_value(pattern) ? pattern : "*";
 }
 
 }  // namespace ackboard::trial

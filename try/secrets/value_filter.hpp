@@ -2,6 +2,8 @@
 // not be private, and must still hold on another machine, in another folder and in another year.
 #pragma once
 
+#include <expected>
+
 #include "try/secrets/secrets.hpp"
 
 namespace ackboard::trial {
@@ -10,18 +12,18 @@ class ValueFilter {
  public:
   explicit ValueFilter(const TrialOptions& options);
 
-  // Why the effect must not be stored, as a phrase such as "a secret". It is empty if the effect may be.
-  [[nodiscard]] std::string objection_to(const ContractEffect& effect) const;
+  // Fails if the effect must not be stored. The error is a phrase such as "a secret".
+  [[nodiscard]] std::expected<void, std::string> check_effect(const ContractEffect& effect) const;
   // Replaces each word of a selector's value that must not be stored with a wildcard.
   [[nodiscard]] std::string as_pattern(const std::string& value) const;
   // Replaces a secret in the name of a place with ***, which a contract takes for any text.
   [[nodiscard]] std::string without_secret(const std::string& name) const;
   [[nodiscard]] bool has_secret(const std::string& text) const;
-  [[nodiscard]] std::string objection_to_name(const std::string& name) const;
+  [[nodiscard]] std::expected<void, std::string> check_name(const std::string& name) const;
 
  private:
   void add_variable(const std::string& title, const std::string& value);
-  [[nodiscard]] std::string objection_to_value(const std::string& value) const;
+  [[nodiscard]] std::expected<void, std::string> check_value(const std::string& value) const;
   [[nodiscard]] bool is_given_date(const std::string& value) const;
 
   Secrets secrets_;

@@ -1,5 +1,6 @@
 #include "try/services/access_watch.hpp"
 
+#include <expected>
 #include <filesystem>
 
 #include "try/core/net/address.hpp"
@@ -39,9 +40,10 @@ bool AccessWatch::permits(SystemCallWatch& watch, const SystemCall& call, const 
   if (!ruling.denial.empty()) loop.refuse(ruling.denial);
   if (!consumer.is_dead) note_peer(call, ruling.peer, consumer.run->is_baseline());
   if (ruling.action != Ruling::Action::allow) return false;
-  if (const std::string access = options.copy ? shared_access(call, ruling.peer, consumer) : "";
-      !access.empty()) {
-    if (!consumer.is_dead) loop.refuse("your consumer " + access);
+  if (const auto checked =
+          options.copy ? check_copy_access(call, ruling.peer, consumer) : std::expected<void, std::string>();
+      !checked) {
+    if (!consumer.is_dead) loop.refuse("your consumer " + checked.error());
     watch.resume(call, EACCES);
     return false;
   }
@@ -53,12 +55,13 @@ bool AccessWatch::permits(SystemCallWatch& watch, const SystemCall& call, const 
 
 // A copy of --parallel must touch nothing that other copies can reach. With --isolate, no TCP connection
 // leaves the private network.
-std::string AccessWatch::shared_access(const SystemCall& call, Ruling::Peer peer,
-                                       const Consumer& consumer) const {
-  if (peer == Ruling::Peer::stateless) return "";
+std::expected<void, std::string> AccessWatch::check_copy_access(const SystemCall& call, Ruling::Peer peer,
+                                                                const Consumer& consumer) const {
+  if (peer == Ruling::Peer::stateless) return {};
   if (peer == Ruling::Peer::named && call.kind != SystemCall::Kind::unix_socket && ports.network() == nullptr)
-    return "connects to " + server_of_call(call) + " without a proxy, so its copies would share that server";
-  return shared_access_of(call, options, consumer.port);
+    return std::unexpected("connects to " + server_of_call(call) +
+                           " without a proxy, so its copies would share that server");
+  return check_stays_in_copy(call, options, consumer.port);
 }
 
 void AccessWatch::note_open_files(const Consumer& consumer) {

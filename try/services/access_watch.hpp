@@ -2,6 +2,8 @@
 // servers it uses without a proxy.
 #pragma once
 
+#include <expected>
+
 #include "try/live/service.hpp"
 #include "try/process/protection.hpp"
 #include "try/process/system_calls.hpp"
@@ -20,8 +22,8 @@ class AccessWatch : private ServiceContext {
   void read_files(Snapshot& snapshot) { files_.read(snapshot); }
 
  private:
-  [[nodiscard]] std::string shared_access(const SystemCall& call, Ruling::Peer peer,
-                                          const Consumer& consumer) const;
+  [[nodiscard]] std::expected<void, std::string> check_copy_access(const SystemCall& call, Ruling::Peer peer,
+                                                                   const Consumer& consumer) const;
   void note_peer(const SystemCall& call, Ruling::Peer peer, bool is_baseline);
   void note_file_call(const SystemCall& call, const Run& run);
   void note_state_in(const std::string& file);

@@ -1,6 +1,7 @@
 // Checks the requests of a command to a server that also has the developer's own data.
 #pragma once
 
+#include <expected>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -21,7 +22,7 @@ struct RequestCheck {
   std::string (*greeting)(std::string bytes) = nullptr;
 };
 
-// Returns the denial for the use of a database, or an empty string.
-using DatabaseRule = std::function<std::string(const std::string& database)>;
+// Fails if the trial must not use the database.
+using DatabaseRule = std::function<std::expected<void, std::string>(const std::string& database)>;
 
 }  // namespace ackboard::trial

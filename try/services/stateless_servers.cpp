@@ -1,6 +1,7 @@
 #include "try/services/stateless_servers.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
@@ -54,18 +55,20 @@ bool is_web_port(int port) { return port == 80 || port == 443; }
 
 const Variables& telemetry_opt_outs() { return known_telemetry().opt_outs; }
 
-std::string stateless_error(const TrialOptions& options) {
+std::expected<void, std::string> check_stateless_option(const TrialOptions& options) {
   for (const std::string& entry : stateless_entries(options)) {
     if (entry.starts_with('/')) continue;
     const Url url(entry.find("://") == entry.npos ? "://" + entry : entry);
     if (!url.scheme.empty() || !url.rest.empty() || !url.credentials.empty() || url.host.empty() ||
         url.has_bad_port())
-      return "--stateless takes HOST:PORT, a remote HOST or the path of a Unix socket, without a scheme or a "
-             "login, as in --stateless 127.0.0.1:4318";
+      return std::unexpected(
+          "--stateless takes HOST:PORT, a remote HOST or the path of a Unix socket, without a scheme or a "
+          "login, as in --stateless 127.0.0.1:4318");
     if (!url.port && is_loopback(url.host))
-      return "--stateless " + in_quotes(entry) + " would cover every server on this machine. Add the port";
+      return std::unexpected("--stateless " + in_quotes(entry) +
+                             " would cover every server on this machine. Add the port");
   }
-  return "";
+  return {};
 }
 
 StatelessServers::Address StatelessServers::address_in(const std::string& text, Basis basis) {

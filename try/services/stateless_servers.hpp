@@ -2,14 +2,16 @@
 // and those that the user names with --stateless.
 #pragma once
 
+#include <expected>
+
 #include "try/core/net/http_request.hpp"
 #include "try/core/net/loop.hpp"
 #include "try/process/environment.hpp"
 
 namespace ackboard::trial {
 
-// Why the value of --stateless is invalid, or an empty string.
-std::string stateless_error(const TrialOptions& options);
+// Fails if the value of --stateless is invalid.
+std::expected<void, std::string> check_stateless_option(const TrialOptions& options);
 
 // The variables that keep tools from sending telemetry and from looking for updates.
 const Variables& telemetry_opt_outs();

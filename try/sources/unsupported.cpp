@@ -2,6 +2,7 @@
 
 #include <array>
 #include <boost/algorithm/string/case_conv.hpp>
+#include <expected>
 
 #include "try/core/net/address.hpp"
 
@@ -36,7 +37,7 @@ std::string_view other_broker_at(const std::string& address) {
 
 }  // namespace
 
-std::string unsupported_address_error(const TrialOptions& options) {
+std::expected<void, std::string> check_supported_addresses(const TrialOptions& options) {
   const auto error = [](std::string_view name) -> std::string {
     if (name == "Kafka")
       return "Kafka is not supported by this option: use --kafka TOPIC --broker kafka://HOST:PORT";
@@ -52,20 +53,22 @@ std::string unsupported_address_error(const TrialOptions& options) {
   if (!source_has(source, SourceProperty::adds_by_command)) addresses.push_back(source.selector.name);
   for (const std::string_view option : addresses) {
     const std::string_view name = other_broker_at(options.setting(option));
-    if (!name.empty() && name != source.sender.title) return error(name);
+    if (!name.empty() && name != source.sender.title) return std::unexpected(error(name));
   }
   // Kafka tells its clients the brokers' own addresses, so they would bypass a proxy.
   for (const auto& [name, address] : options.pairs("proxy")) {
-    if (other_broker_at(address) == "Kafka") return error("Kafka");
+    if (other_broker_at(address) == "Kafka") return std::unexpected(error("Kafka"));
   }
   for (const std::string option : {"broker", "queue"}) {
     const Url url(options.setting(option));
     if (url.scheme.starts_with("redis") || url.scheme.starts_with("postgres"))
-      return "a queue in Redis or PostgreSQL is not supported by --" + option + ": use --enqueue";
+      return std::unexpected("a queue in Redis or PostgreSQL is not supported by --" + option +
+                             ": use --enqueue");
     if (url.scheme == "sqs" || url.host.starts_with("sqs."))
-      return "SQS is not supported by --" + option + ": use --sqs NAME with a local emulator";
+      return std::unexpected("SQS is not supported by --" + option +
+                             ": use --sqs NAME with a local emulator");
   }
-  return "";
+  return {};
 }
 
 }  // namespace ackboard::trial

@@ -1,13 +1,14 @@
 // Recognizes the address of a broker that no source can serve.
 #pragma once
 
+#include <expected>
 #include <string>
 
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
 
-// An error that names the system, or an empty string.
-std::string unsupported_address_error(const TrialOptions& options);
+// Fails if an address belongs to a system that its option does not support. The error names that system.
+std::expected<void, std::string> check_supported_addresses(const TrialOptions& options);
 
 }  // namespace ackboard::trial

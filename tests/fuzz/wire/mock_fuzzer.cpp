@@ -32,11 +32,11 @@ HttpRequest take_request(std::string_view& bytes) {
 
 MockedHost host_with_response_file() {
   MockedHost host{"shop.example"};
-  const std::string error = read_responses(R"({"key_field": "metadata.order", "/orders**": {
+  auto file = read_responses(R"({"key_field": "metadata.order", "/orders**": {
       "body": {"id": "{new}", "all": "{created}", "text": "{path.2} of {request.user.name}"},
-      "unique": "{request.order}", "headers": {"Location": "/orders/{request.order}"}}})",
-                                           host.file);
-  require_property(error.empty(), "the response file is valid");
+      "unique": "{request.order}", "headers": {"Location": "/orders/{request.order}"}}})");
+  require_property(file.has_value(), "the response file is valid");
+  host.file = std::move(*file);
   return host;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
+#include <expected>
 #include <nlohmann/json.hpp>
 
 #include "io/text/nearest.hpp"
@@ -68,9 +69,9 @@ std::string with_account(const std::string& json, const Job& job, const std::str
   return payload.dump();
 }
 
-std::string account_error(const std::string& payload, const std::string& field) {
+std::expected<void, std::string> check_account_field(const std::string& payload, const std::string& field) {
   constexpr JobId kSample = 987'654'321;
-  if (field.empty()) return "";
+  if (field.empty()) return {};
   const Payload parsed = Payload::parse(fill_template(payload, kSample), nullptr, false);
   const Payload members = parsed.is_structured() ? parsed.flatten() : Payload::object();
   std::vector<std::string> names;
@@ -80,10 +81,11 @@ std::string account_error(const std::string& payload, const std::string& field) 
       boost::split(path, member.key(), boost::is_any_of("/"));
     names.insert(names.end(), path.begin(), path.end());
   }
-  if (std::ranges::count(names, field) > 0) return "";
+  if (std::ranges::count(names, field) > 0) return {};
   const std::string nearest(nearest_name(field, std::vector<std::string_view>(names.begin(), names.end())));
-  return "--account: the payload has no field \"" + field + "\" that contains {id}, {number} or {uuid}." +
-         (nearest.empty() ? "" : " Did you mean \"" + nearest + "\"?");
+  return std::unexpected("--account: the payload has no field \"" + field +
+                         "\" that contains {id}, {number} or {uuid}." +
+                         (nearest.empty() ? "" : " Did you mean \"" + nearest + "\"?"));
 }
 
 bool can_relate(const std::string& payload, bool has_event_id, const std::string& field) {

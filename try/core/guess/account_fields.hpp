@@ -1,6 +1,8 @@
 // Finds the customer in a payload by the names of its fields, so that two payments can share one.
 #pragma once
 
+#include <expected>
+
 #include "try/core/history.hpp"
 
 namespace ackboard::trial {
@@ -10,8 +12,8 @@ namespace ackboard::trial {
 std::string with_account(const std::string& json, const Job& job, const std::string& field);
 // Whether a payload's template has an account, and still tells two payments apart if they share it.
 bool can_relate(const std::string& payload, bool has_event_id, const std::string& field = "");
-// Why the field of --account cannot be shared, or an empty string.
-std::string account_error(const std::string& payload, const std::string& field);
+// Fails if payments cannot share the field that --account names.
+std::expected<void, std::string> check_account_field(const std::string& payload, const std::string& field);
 // Whether a provider operation creates or changes the account, and moves no money.
 bool is_account_operation(const std::string& operation);
 

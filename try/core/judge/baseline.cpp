@@ -3,6 +3,8 @@
 #include "try/core/judge/baseline.hpp"
 
 #include <algorithm>
+#include <expected>
+#include <format>
 #include <ranges>
 
 #include "io/text/quoted_text.hpp"
@@ -58,8 +60,9 @@ std::uint32_t most_copies(const Job& job, const std::string& operation) {
   return static_cast<std::uint32_t>(copies);
 }
 
-std::string operation_error(const History& history, const std::string& operation, const Job& job) {
-  if (is_left_to_contract(history, operation)) return "";
+std::expected<void, std::string> check_operation_count(const History& history, const std::string& operation,
+                                                       const Job& job) {
+  if (is_left_to_contract(history, operation)) return {};
   const std::string start = job.name() + " was " + charge_verb(history, operation) + " ";
   const std::string advice = is_payment_operation(operation)
                                  ? ""
@@ -67,12 +70,17 @@ std::string operation_error(const History& history, const std::string& operation
   const std::uint32_t count = count_of(job.charges, operation);
   const std::uint32_t usual = std::max(1U, count_of(history.fault_free().jobs.front().charges, operation));
   if (count < usual && !history.traits.charges_name_jobs)
-    return job.name() + " sent " + operation + " " + times_text(count) + ", and payment 1 " +
-           times_text(usual) +
-           ". If your consumer sends that request while it starts, mark the end of its start with --ready";
-  if (count != usual) return start + times_text(count) + " (expected " + times_text(usual) + ")" + advice;
+    return std::unexpected(
+        std::format("{} sent {} {}, and payment 1 {}. If your consumer sends that request while it starts, "
+                    "mark the end of its start with --ready",
+                    job.name(), operation, times_text(count), times_text(usual)));
+  if (count != usual)
+    return std::unexpected(
+        std::format("{}{} (expected {}){}", start, times_text(count), times_text(usual), advice));
   const std::uint32_t copies = most_copies(job, operation);
-  return copies > 1 ? start + times_text(copies) + " (expected once)" + advice : "";
+  if (copies > 1)
+    return std::unexpected(std::format("{}{} (expected once){}", start, times_text(copies), advice));
+  return {};
 }
 
 Contract given_contract(const TrialOptions& options) {
@@ -181,28 +189,29 @@ TrialRow story_without_fault(const History& history) {
   return row;
 }
 
-std::string baseline_error(const History& history) {
+std::expected<void, std::string> check_baseline(const History& history) {
   const Baseline& baseline = history.baseline;
   for (const Job& job : history.fault_free().jobs) {
     for (const std::string& operation : baseline.operations) {
-      if (const std::string error = operation_error(history, operation, job); !error.empty())
-        return "even without a fault, " + error;
+      if (const auto checked = check_operation_count(history, operation, job); !checked)
+        return std::unexpected("even without a fault, " + checked.error());
     }
     for (const Effect& effect : baseline.effects) {
       const std::uint32_t count = times_of(effect, baseline, history.fault_free(), job);
-      if (count != 1) return "even without a fault, " + effect_error(effect, count, job);
+      if (count != 1) return std::unexpected("even without a fault, " + effect_error(effect, count, job));
     }
   }
   for (const Job& job : history.runs.at(history.fault_free_runs - 1).jobs) {
     for (const std::string& operation : baseline.operations) {
-      if (const std::string error = operation_error(history, operation, job); !error.empty())
-        return "in a second process, even without a fault, " + error;
+      if (const auto checked = check_operation_count(history, operation, job); !checked)
+        return std::unexpected("in a second process, even without a fault, " + checked.error());
     }
   }
-  if (std::string error = compare_option_error(history); !error.empty()) return error;
+  if (auto checked = check_compare_option(history); !checked) return checked;
   const bool compares = baseline.counts_rows || !baseline.operations.empty() ||
                         !baseline.destinations.empty() || !baseline.effects.empty();
-  return compares || needs_fault_free_run(history) ? "" : nothing_to_compare(history);
+  if (compares || needs_fault_free_run(history)) return {};
+  return std::unexpected(nothing_to_compare(history));
 }
 
 }  // namespace ackboard::trial

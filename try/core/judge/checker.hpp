@@ -1,6 +1,8 @@
 // Judges a history. All of these functions are pure.
 #pragma once
 
+#include <expected>
+
 #include "try/core/compare/runs.hpp"
 
 namespace ackboard::trial {
@@ -14,8 +16,8 @@ bool awaits_effect(const TrialOptions& options, const History& history, const Jo
 // Whether the fault-free runs so far leave open what a payment changes in the stores.
 bool needs_fault_free_run(const History& history);
 Baseline baseline_of(const TrialOptions& options, const History& history);
-// Why faults would show nothing. Empty if the fault-free run processed each job exactly once.
-std::string baseline_error(const History& history);
+// Fails unless the fault-free run processed each job exactly once, because faults would then show nothing.
+std::expected<void, std::string> check_baseline(const History& history);
 
 // Whether a fresh payment lacks a step of the fault-free run. A source must not rescue such a payment with a
 // restart or a timeout, which would hide a lock that the fault has leaked.

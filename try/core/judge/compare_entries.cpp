@@ -1,5 +1,7 @@
 #include "try/core/judge/compare_entries.hpp"
 
+#include <expected>
+
 #include "io/text/nearest.hpp"
 #include "try/core/compare/standard.hpp"
 #include "try/core/guess/messages.hpp"
@@ -56,14 +58,14 @@ void check_compare_entries(const History& history, TrialAnswer& answer) {
   for (const std::string& error : unknown_entries(history, false)) answer.notes.push_back(error + ".");
 }
 
-std::string compare_option_error(const History& history) {
+std::expected<void, std::string> check_compare_option(const History& history) {
   const std::vector<std::string> errors = unknown_entries(history, true);
   const auto may_come_later = [](const CompareRule::Entry& each) {
     return each.is_compared && each.pattern.find_first_of(".:*") != std::string::npos;
   };
-  return errors.empty() || std::ranges::any_of(history.baseline.standard->rule.entries(), may_come_later)
-             ? ""
-             : errors.front();
+  if (errors.empty() || std::ranges::any_of(history.baseline.standard->rule.entries(), may_come_later))
+    return {};
+  return std::unexpected(errors.front());
 }
 
 }  // namespace ackboard::trial

@@ -110,9 +110,9 @@ std::string wait_to_outlast(Millis lease) {
 
 void describe_lost_clock(const TrialOptions& options, const History& history, TrialAnswer& answer) {
   std::string reason = history.traits.lost_clock;
-  if (const std::string effect = unawaited_effect(history); !effect.empty()) {
+  if (const auto checked = check_late_effects(history); !checked) {
     if (reason.empty()) reason = history.fault_free().lost_clock;
-    answer.doubts["even without a fault, " + effect + ", but your consumer may produce it later"] =
+    answer.doubts["even without a fault, " + checked.error() + ", but your consumer may produce it later"] =
         "If a timer does, shorten it for the trial, or outlast it with --watch. Otherwise add --real-time, "
         "which counts the effect as lost.";
   }

@@ -2,6 +2,8 @@
 
 #include <boost/algorithm/string.hpp>
 #include <cmath>
+#include <expected>
+#include <format>
 
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
@@ -111,7 +113,7 @@ Owners all_owners(const Run& run) {
   return owners;
 }
 
-std::string contract_effect_error(const History& history, const ContractEffect& effect) {
+std::expected<void, std::string> check_contract_effect(const History& history, const ContractEffect& effect) {
   const std::string name = effect.place.text();
   for (const Run& run : sample_runs(history)) {
     const EffectReading reading = read_effect(history, effect, run, all_owners(run));
@@ -123,16 +125,18 @@ std::string contract_effect_error(const History& history, const ContractEffect& 
     if (!effect.number && !reading.is_seen &&
         read_effect(history, effect, history.fault_free(), {0}).owners.contains(0))
       continue;
-    if (!reading.is_seen) return absence_text(history, effect.place);
+    if (!reading.is_seen) return std::unexpected(absence_text(history, effect.place));
     const std::optional<TimeDistance> distance = time_distance_in(effect.value);
     if (!effect.number)
-      return name + " ends as " + (reading.other.empty() ? "its old value" : reading.other) + " instead of " +
-             (distance ? distance->phrase() : in_quotes(effect.value));
-    return "one message " +
-           (reading.is_of_column ? "changes " + name + " by " : "gives " + name + " a count of ") +
-           number_text(step) + " instead of " + number_text(*effect.number);
+      return std::unexpected(std::format("{} ends as {} instead of {}", name,
+                                         reading.other.empty() ? "its old value" : reading.other,
+                                         distance ? distance->phrase() : in_quotes(effect.value)));
+    return std::unexpected(
+        std::format("one message {}{} instead of {}",
+                    reading.is_of_column ? "changes " + name + " by " : "gives " + name + " a count of ",
+                    number_text(step), number_text(*effect.number)));
   }
-  return "";
+  return {};
 }
 
 bool is_effect_absent(const History& history, const ContractEffect& effect, const Job& job) {
@@ -163,7 +167,7 @@ struct EffectWriter {
   void add(const ContractEffect& effect, const std::string& text) const {
     const bool may_be_date =
         !effect.number && !time_distance_in(effect.value) && names_calendar_part(effect.place.name);
-    const bool holds = !may_be_date && contract_effect_error(history, effect).empty();
+    const bool holds = !may_be_date && check_contract_effect(history, effect).has_value();
     if (!holds)
       unstorable[effect.place.text()] =
           may_be_date ? "perhaps a part of today's date" : "not the same for each payment";
@@ -380,7 +384,7 @@ MessageEffects effects_of_message(const History& history) {
     writer.add_updates(step);
   }
   for (ObservedEffect& each : notification_effects(history)) {
-    if (each.entry && !contract_effect_error(history, *each.entry).empty()) each.entry.reset();
+    if (each.entry && !check_contract_effect(history, *each.entry)) each.entry.reset();
     all.effects.push_back(std::move(each));
   }
   for (const Deviation& each : history.baseline.standard->uneven(history))
@@ -410,19 +414,19 @@ std::map<std::string, std::string> wrong_effects(const History& history) {
       return each.second != kUnknownProtocol && effect.place.name.find('/') == std::string::npos;
     });
     if (is_unread || may_come_late(history, effect)) continue;
-    if (const std::string error = contract_effect_error(history, effect); !error.empty())
-      wrong[effect.place.text()] = error;
+    if (const auto checked = check_contract_effect(history, effect); !checked)
+      wrong[effect.place.text()] = checked.error();
   }
   return wrong;
 }
 
-std::string unawaited_effect(const History& history) {
-  if (!history.baseline.standard) return "";
+std::expected<void, std::string> check_late_effects(const History& history) {
+  if (!history.baseline.standard) return {};
   for (const ContractEffect& effect : history.baseline.standard->contract.effects) {
-    std::string error = may_come_late(history, effect) ? contract_effect_error(history, effect) : "";
-    if (!error.empty()) return error;
+    if (!may_come_late(history, effect)) continue;
+    if (auto checked = check_contract_effect(history, effect); !checked) return checked;
   }
-  return "";
+  return {};
 }
 
 bool abandons_write(const Job& job) {
@@ -473,7 +477,7 @@ bool falls_short(const History& history, const ContractEffect& effect, const Run
     return false;
   const double actual = read_effect(history, effect, run, all_owners(run)).number;
   return (owed - actual) / step > 0 && !is_same_number(actual, owed) &&
-         contract_effect_error(history, effect).empty();
+         check_contract_effect(history, effect).has_value();
 }
 
 std::vector<std::string> seen_names(const History& history) {

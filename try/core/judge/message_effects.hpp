@@ -1,6 +1,8 @@
 // What one message does without faults, and whether that is what the contract's `effects` say.
 #pragma once
 
+#include <expected>
+
 #include "try/core/compare/standard.hpp"
 
 namespace ackboard::trial {
@@ -10,9 +12,8 @@ std::vector<ObservedEffect> observed_effects(const History& history);
 std::map<std::string, std::string> unstorable_values(const History& history);
 // By the effect's name, what the runs without faults did instead.
 std::map<std::string, std::string> wrong_effects(const History& history);
-// Describes an effect of the contract that is missing, but is not wrong, because the trial has lost its
-// clock.
-std::string unawaited_effect(const History& history);
+// Fails if an effect of the contract is missing, but may still come, because the trial has lost its clock.
+std::expected<void, std::string> check_late_effects(const History& history);
 // Sentences on the first of them. The text is empty if the runs show no cause.
 std::string cause_of_wrong_effects(const History& history);
 // Whether the job began to write to a database, and then committed nothing.

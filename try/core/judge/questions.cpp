@@ -145,7 +145,7 @@ class QuestionList {
       if (each.column.starts_with(parent + ".")) members.insert(each.column);
     }
     if (std::ssize(members) > kMostMembers || filter().has_secret(deviation.column) ||
-        !filter().objection_to_name(deviation.column).empty())
+        !filter().check_name(deviation.column))
       return deviation.place.name + "." + parent;
     return entry_for(deviation, [this](const std::string& value) { return filter().as_pattern(value); })
         .text();

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <expected>
 #include <random>
 
 #include "io/files/embedded.hpp"
@@ -51,7 +52,7 @@ SharedClock::SharedClock() {
   require(current_clock == nullptr, "a process can have only one clock");
   require(skipped_time == Elapsed(0), "time was skipped without a clock");
   current_clock = this;
-  error_ = open();
+  error_ = open().error_or("");
   if (!error_.empty()) current_clock = nullptr;
 }
 
@@ -64,9 +65,9 @@ SharedClock::~SharedClock() {
 SharedClock* SharedClock::current() { return current_clock; }
 
 // A temporary server may run as another user. Other users cannot list the folder, or guess the file's name.
-std::string SharedClock::open() {
+std::expected<void, std::string> SharedClock::open() {
   preload_ = write_clock_preload(guard_.folder());
-  if (preload_.empty()) return kNoClockPreload;
+  if (preload_.empty()) return std::unexpected(kNoClockPreload);
   std::random_device random;
   name_ = "clock-" + std::to_string(random()) + std::to_string(random()) + std::to_string(random());
   const int file =
@@ -76,12 +77,13 @@ std::string SharedClock::open() {
   void* const address =
       is_made ? mmap(nullptr, sizeof(ClockFile), PROT_READ | PROT_WRITE, MAP_SHARED, file, 0) : MAP_FAILED;
   close(file);
-  if (address == MAP_FAILED) return "Ackboard cannot create the file of its clock";
+  if (address == MAP_FAILED) return std::unexpected("Ackboard cannot create the file of its clock");
   file_ = static_cast<ClockFile*>(address);
   const char* const script =
       R"(cd /proc/$$ && grep -q "$0" maps && test -r task/$$/children -a -r schedstat)";
   const CommandResult test = run_to_end({{"/bin/sh", "-c", script, name_}, {}}, guard_, [] { return false; });
-  return test.succeeded ? "" : "this system does not load Ackboard's clock, or does not show idle threads";
+  if (test.succeeded) return {};
+  return std::unexpected("this system does not load Ackboard's clock, or does not show idle threads");
 }
 
 // Only a process with the preload can give a Go program the clock, so a shell executes it.

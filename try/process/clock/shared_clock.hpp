@@ -1,6 +1,7 @@
 // The clock of a trial that can skip time. While it exists, each process that launch() starts reads it.
 #pragma once
 
+#include <expected>
 #include <map>
 
 #include "try/core/timeouts.hpp"
@@ -41,7 +42,7 @@ class SharedClock {
   void advance(Elapsed step);
 
  private:
-  [[nodiscard]] std::string open();
+  [[nodiscard]] std::expected<void, std::string> open();
 
   ProcessGuard guard_;
   std::string name_, preload_, error_;

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
+#include <expected>
 #include <filesystem>
 #include <fstream>
 #include <memory>
@@ -274,9 +275,10 @@ bool Sleepers::is_bystander(pid_t id, Process& process) {
   return process.is_bystander = std::ranges::all_of(threads_, waits_for_input) && !has_network_socket(id);
 }
 
-std::string Sleepers::obstacle_in(pid_t id, Process& process) {
-  const std::string obstacle = process.any_obstacle();
-  return obstacle.empty() || is_bystander(id, process) ? "" : obstacle;
+std::expected<void, std::string> Sleepers::check_follows_clock(pid_t id, Process& process) {
+  auto checked = process.check_supported();
+  if (checked || is_bystander(id, process)) return {};
+  return checked;
 }
 
 const ThreadTimers* Sleepers::timers_of(pid_t thread) const {
@@ -303,14 +305,14 @@ void Sleepers::add_unpublished_wait(Thread& thread, const Process& process, Wait
   }
 }
 
-std::string Sleepers::clock_obstacle() {
+std::expected<void, std::string> Sleepers::check_clock_use() {
   find_threads();
   for (auto& [id, process] : processes_) {
     check_process(id, process);
     if (process.program.empty()) continue;
-    if (std::string obstacle = obstacle_in(id, process); !obstacle.empty()) return obstacle;
+    if (auto checked = check_follows_clock(id, process); !checked) return checked;
   }
-  return "";
+  return {};
 }
 
 Sleepers::Waits Sleepers::waits() {
@@ -330,8 +332,8 @@ Sleepers::Waits Sleepers::waits() {
     const bool has_run = thread.last_call.empty();  // and so it may have executed another program
     if ((has_run || process.program.empty()) && std::exchange(checked, thread.process) != thread.process)
       check_process(thread.process, process);
-    if (std::string obstacle = obstacle_in(thread.process, process); !obstacle.empty())
-      waits.obstacle = std::move(obstacle);
+    if (const auto follows = check_follows_clock(thread.process, process); !follows)
+      waits.obstacle = follows.error();
     const ThreadTimers* const timers = timers_of(id);
     const auto add = [&](const SharedTimer& timer) {
       const Elapsed deadline(timer.deadline);

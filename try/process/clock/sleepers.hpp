@@ -1,6 +1,7 @@
 // The threads of a trial's consumers and servers: whether all of them wait, and until when.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <optional>
 #include <set>
@@ -39,8 +40,8 @@ class Sleepers {
     std::string obstacle;  // why time cannot be skipped for this consumer
   };
   Waits waits();
-  // Why a consumer cannot be trusted to read the clock, or an empty string. Its threads need not be still.
-  std::string clock_obstacle();
+  // Fails if a consumer cannot be trusted to read the clock. Its threads need not be still.
+  std::expected<void, std::string> check_clock_use();
 
   // Signals the threads whose timers are late because of a skip, and are due by `until`. Returns whether
   // there was one. A timer stays late until its thread has run.
@@ -55,10 +56,10 @@ class Sleepers {
     bool is_go = false, is_tested = false, has_children = false, is_bystander = false;
     bool was_woken = false;  // it has run since it was taken for a bystander
 
-    [[nodiscard]] std::string any_obstacle() const {
-      return !obstacle.empty() || is_tested || has_children
-                 ? obstacle
-                 : program + " is none of Python, Node, Ruby, PHP, Go and Java";
+    [[nodiscard]] std::expected<void, std::string> check_supported() const {
+      if (!obstacle.empty()) return std::unexpected(obstacle);
+      if (is_tested || has_children) return {};
+      return std::unexpected(program + " is none of Python, Node, Ruby, PHP, Go and Java");
     }
   };
   struct Thread {
@@ -82,7 +83,7 @@ class Sleepers {
   void add_tree(pid_t process, Side side, std::map<pid_t, Process>& found, std::vector<pid_t>& threads);
   void check_process(pid_t id, Process& process) const;
   bool is_bystander(pid_t id, Process& process);
-  std::string obstacle_in(pid_t id, Process& process);
+  std::expected<void, std::string> check_follows_clock(pid_t id, Process& process);
   [[nodiscard]] const ThreadTimers* timers_of(pid_t thread) const;
   void add_unpublished_wait(Thread& thread, const Process& process, Waits& waits) const;
 

@@ -1,6 +1,7 @@
 #include "try/services/aws/dynamo_snapshot.hpp"
 
 #include <boost/algorithm/string/predicate.hpp>
+#include <expected>
 
 #include "try/services/aws/aws_errors.hpp"
 
@@ -34,8 +35,8 @@ Task<Fields> DynamoReader::call(const KnownTable& table, const char* action, Fie
   }
 }
 
-// Returns the error, or an empty string.
-Task<std::string> DynamoReader::scan(KnownTable& table, TableWriter& rows, TableWriter& leases) {
+Task<std::expected<void, std::string>> DynamoReader::scan(KnownTable& table, TableWriter& rows,
+                                                          TableWriter& leases) {
   constexpr int kPageSize = 500;
   Fields parameters;
   if (table.info.key.empty()) {
@@ -48,26 +49,26 @@ Task<std::string> DynamoReader::scan(KnownTable& table, TableWriter& rows, Table
   parameters["Limit"] = kPageSize;
   while (!rows.is_too_large()) {
     const Fields page = co_await call(table, "Scan", parameters);
-    if (page.is_string()) co_return plain_text(page);
+    if (page.is_string() && !plain_text(page).empty()) co_return std::unexpected(plain_text(page));
     for (const Fields& item : field_at(page, "Items")) {
       if (!powertools_.take_record(table.name, item, leases)) rows.add(packed_dynamo_item(item));
     }
     const Fields& last = field_at(page, "LastEvaluatedKey");
-    if (last.empty()) co_return std::string();
+    if (last.empty()) co_return std::expected<void, std::string>();
     if (std::exchange(parameters["ExclusiveStartKey"], last) == last)
-      co_return std::string("its scan does not advance");
+      co_return std::unexpected("its scan does not advance");
   }
-  co_return std::string(kTooLarge);
+  co_return std::unexpected(kTooLarge);
 }
 
 // A table that does not exist yet is empty.
 Task<> DynamoReader::read_table(KnownTable& table, Snapshot& snapshot, TableWriter& leases) {
   TableWriter rows(file_);
-  const std::string error = co_await scan(table, rows, leases);
-  if (error.empty() || error == "ResourceNotFoundException") {
+  const auto scanned = co_await scan(table, rows, leases);
+  if (scanned || scanned.error() == "ResourceNotFoundException") {
     snapshot.add(table.place, rows);
   } else {
-    snapshot.unread[table.place] = error;
+    snapshot.unread[table.place] = scanned.error();
   }
 }
 

@@ -1,6 +1,8 @@
 // Reads the tables of DynamoDB that the consumer writes to, in whichever region it uses.
 #pragma once
 
+#include <expected>
+
 #include "try/live/snapshot.hpp"
 #include "try/services/aws/emulator.hpp"
 #include "try/services/aws/powertools.hpp"
@@ -28,7 +30,7 @@ class DynamoReader {
 
   // An error is returned as a string.
   Task<Fields> call(const KnownTable& table, const char* action, Fields parameters);
-  Task<std::string> scan(KnownTable& table, TableWriter& rows, TableWriter& leases);
+  Task<std::expected<void, std::string>> scan(KnownTable& table, TableWriter& rows, TableWriter& leases);
   Task<> read_table(KnownTable& table, Snapshot& snapshot, TableWriter& leases);
 
   Loop& loop_;

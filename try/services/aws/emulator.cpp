@@ -2,6 +2,7 @@
 
 #include <boost/algorithm/string/predicate.hpp>
 #include <cstdlib>
+#include <expected>
 
 #include "try/services/aws/aws_call.hpp"
 #include "try/services/aws/sqs_requests.hpp"
@@ -38,13 +39,15 @@ AwsEmulator::AwsEmulator(const TrialOptions& options, Loop& loop) : options_(opt
   }
 }
 
-Task<std::string> AwsEmulator::refusal_of_queue(std::string queue_url, std::string region) {
+Task<std::expected<void, std::string>> AwsEmulator::check_queue_was_empty(std::string queue_url,
+                                                                          std::string region) {
   const std::string queue = queue_url.substr(queue_url.rfind('/') + 1);
   auto& refusals = options_.before->refusals;
   if (!refusals.contains(sqs_store_name(queue))) {
     const AwsResponse response = co_await send(sqs_attributes_request(queue_url, port(), region));
-    refusals.try_emplace(sqs_store_name(queue),
-                         sqs_refusal(queue, Fields::parse(response ? response->body : "", nullptr, false)));
+    refusals.try_emplace(
+        sqs_store_name(queue),
+        check_sqs_queue_is_empty(queue, Fields::parse(response ? response->body : "", nullptr, false)));
   }
   co_return refusals.at(sqs_store_name(queue));
 }
@@ -57,9 +60,9 @@ Task<bool> AwsEmulator::spares_older_messages(const HttpRequest* request) {
   const AwsCall call(*request);
   const std::string queue_url = text_at(call.parameters, "QueueUrl");
   if (queue_url.empty()) co_return true;
-  const std::string refusal = co_await refusal_of_queue(queue_url, call.region);
-  if (refusal.empty() || !is_among(call.action, " ReceiveMessage PurgeQueue DeleteQueue ")) co_return true;
-  loop_.refuse(refusal);
+  const auto checked = co_await check_queue_was_empty(queue_url, call.region);
+  if (checked || !is_among(call.action, " ReceiveMessage PurgeQueue DeleteQueue ")) co_return true;
+  loop_.refuse(checked.error());
   co_return false;
 }
 

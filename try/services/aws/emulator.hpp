@@ -1,6 +1,8 @@
 // Sends requests to the server of --emulator.
 #pragma once
 
+#include <expected>
+
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
 
@@ -21,8 +23,8 @@ class AwsEmulator {
   Task<AwsResponse> forward(HttpRequest request);
   // Like forward(), but one at a time. moto can undo a write if two requests overlap.
   Task<AwsResponse> forward_in_turn(HttpRequest request);
-  // The error that refuses a queue, if it had messages when the trial first met it.
-  Task<std::string> refusal_of_queue(std::string queue_url, std::string region);
+  // Fails if the queue had messages when the trial first met it.
+  Task<std::expected<void, std::string>> check_queue_was_empty(std::string queue_url, std::string region);
   [[nodiscard]] bool is_busy() const { return finished_turns_ < turns_; }
   [[nodiscard]] int port() const { return url_.port.value_or(80); }
 

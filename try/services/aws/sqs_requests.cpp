@@ -1,5 +1,8 @@
 #include "try/services/aws/sqs_requests.hpp"
 
+#include <expected>
+#include <format>
+
 #include "io/text/unit_text.hpp"
 
 namespace ackboard::trial {
@@ -22,16 +25,18 @@ HttpRequest sqs_attributes_request(const std::string& queue_url, int port, const
                      {{"QueueUrl", queue_url}, {"AttributeNames", Fields::array({"All"})}}, port, region);
 }
 
-std::string sqs_refusal(const std::string& queue, const Fields& response) {
+std::expected<void, std::string> check_sqs_queue_is_empty(const std::string& queue, const Fields& response) {
   std::uint64_t messages = 0;
   for (const std::string state : {"", "NotVisible", "Delayed"}) {
     const std::string count =
         text_at(field_at(response, "Attributes"), "ApproximateNumberOfMessages" + state);
     messages += std::strtoull(count.c_str(), nullptr, 10);
   }
-  if (messages == 0) return "";
-  return "the queue " + queue + " is not empty: it has " + counted(messages, "message") +
-         ". Use another queue or emulator, or add --disposable if its messages may be lost";
+  if (messages == 0) return {};
+  return std::unexpected(
+      std::format("the queue {} is not empty: it has {}. Use another queue or emulator, or add --disposable "
+                  "if its messages may be lost",
+                  queue, counted(messages, "message")));
 }
 
 std::string sqs_store_name(const std::string& queue) { return "--sqs " + queue; }

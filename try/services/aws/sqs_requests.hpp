@@ -1,6 +1,8 @@
 // Ackboard's own requests to SQS, and the refusal of a queue that holds someone's messages.
 #pragma once
 
+#include <expected>
+
 #include "try/services/aws/emulator.hpp"
 #include "try/services/provider/fields.hpp"
 
@@ -10,8 +12,8 @@ HttpRequest sqs_request(const std::string& action, const Fields& parameters, int
                         const std::string& region);
 // The request for all attributes of a queue.
 HttpRequest sqs_attributes_request(const std::string& queue_url, int port, const std::string& region);
-// Returns an empty string if the response to that request shows no message.
-std::string sqs_refusal(const std::string& queue, const Fields& response);
+// Fails if the response to sqs_attributes_request() shows a message in the queue.
+std::expected<void, std::string> check_sqs_queue_is_empty(const std::string& queue, const Fields& response);
 // The key of a queue in BeforeTrial::refusals.
 std::string sqs_store_name(const std::string& queue);
 

@@ -2,6 +2,8 @@
 
 #include <fnmatch.h>
 
+#include <format>
+
 #include "io/files/embedded.hpp"
 #include "io/text/percent_coding.hpp"
 #include "try/core/contract.hpp"
@@ -20,8 +22,10 @@ const std::map<std::string_view, ApiFile>& built_in_apis() {
   static const auto apis = [] {
     std::map<std::string_view, ApiFile> all;
     for (const EmbeddedFile& file : api_files()) {
-      if (const std::string error = read_responses(std::string(file.text), all[file.name]); !error.empty())
-        throw std::logic_error("the file of the API " + std::string(file.name) + " is invalid: " + error);
+      auto api = read_responses(std::string(file.text));
+      if (!api)
+        throw std::logic_error(std::format("the file of the API {} is invalid: {}", file.name, api.error()));
+      all[file.name] = std::move(*api);
     }
     return all;
   }();

@@ -1,6 +1,8 @@
 #include "try/services/mock/mocked_host.hpp"
 
 #include <boost/algorithm/string/case_conv.hpp>
+#include <expected>
+#include <format>
 
 #include "try/core/url.hpp"
 #include "try/services/mock/known_apis.hpp"
@@ -35,9 +37,11 @@ MockedHosts mocked_hosts_of(const TrialOptions& options, Product product) {
     MockedHost host = host_named(name);
     if (std::ranges::count(hosts.all, host.name, &MockedHost::name) > 0)
       return {{}, "--mock names " + host.name + " twice"};
-    if (const std::string error = responses.empty() ? "" : read_responses(responses, host.file);
-        !error.empty())
-      return {{}, ("--mock " + name + ": ").append(error)};
+    if (!responses.empty()) {
+      auto file = read_responses(responses);
+      if (!file) return {{}, std::format("--mock {}: {}", name, file.error())};
+      host.file = std::move(*file);
+    }
     hosts.all.push_back(std::move(host));
   }
   if (product == Product::stripe)
@@ -60,15 +64,16 @@ bool is_host_name(std::string_view text) {
          });
 }
 
-std::string mock_host_error(const std::string& text) {
+std::expected<void, std::string> check_mock_host(const std::string& text) {
   const Url url(text.find("://") == text.npos ? "://" + text : text);
   const bool is_name = is_host_name(url.host.substr(url.host.starts_with("*.") ? 2 : 0));
-  if (!is_name || url.has_bad_port()) return "expected a host name such as api.github.com";
+  if (!is_name || url.has_bad_port()) return std::unexpected("expected a host name such as api.github.com");
   if (boost::to_lower_copy(url.host) == "localhost" || url.host.find_first_not_of("0123456789.") == text.npos)
-    return "only a DNS name can be mocked, not " + url.host + ". For a test server of your own, use --proxy";
+    return std::unexpected("only a DNS name can be mocked, not " + url.host +
+                           ". For a test server of your own, use --proxy");
   if (!url.scheme.empty() || !url.rest.empty() || !url.credentials.empty())
-    return "give only the host, without a scheme or a path: " + url.host;
-  return "";
+    return std::unexpected("give only the host, without a scheme or a path: " + url.host);
+  return {};
 }
 
 }  // namespace ackboard::trial

@@ -1,6 +1,8 @@
 // The hosts of --mock, and what their response files say.
 #pragma once
 
+#include <expected>
+
 #include "try/services/mock/api_rules.hpp"
 #include "try/trial.hpp"
 
@@ -29,8 +31,8 @@ MockedHosts mocked_hosts_of(const TrialOptions& options, Product product);
 // Whether --mock names another API than a known payment provider's. Requests are then not called charges.
 bool mocks_other_api(const TrialOptions& options);
 
-// Why the text is no HOST or HOST:PORT for --mock, or an empty string.
-std::string mock_host_error(const std::string& text);
+// Fails unless the text is a HOST or HOST:PORT that --mock accepts.
+std::expected<void, std::string> check_mock_host(const std::string& text);
 bool is_host_name(std::string_view text);
 
 }  // namespace ackboard::trial

@@ -2,6 +2,7 @@
 
 #include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
+#include <expected>
 
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
@@ -252,23 +253,25 @@ std::vector<Problem> read_responses(const Node& document, ApiFile& api) {
   return ResponseReader(api).read(document);
 }
 
-std::string read_responses(const std::string& given, ApiFile& api) {
+std::expected<ApiFile, std::string> read_responses(const std::string& given) {
   const bool is_inline = given.starts_with('{');
   const std::string file = given.substr(given.starts_with('@') ? 1 : 0);
   const std::optional<std::string> text = is_inline ? given : read_whole_file(file);
-  if (!text) return "cannot read the file " + file;
+  if (!text) return std::unexpected("cannot read the file " + file);
   if (text->size() > limits::kJsonOption.most)
-    return LimitExceeded("the response file", limits::kJsonOption).what();
+    return std::unexpected(LimitExceeded("the response file", limits::kJsonOption).what());
   const std::optional<Problem> undecoded = encoding_problem(as_utf8(*text), is_inline ? "" : file);
   ParsedDocument document = undecoded ? ParsedDocument{std::nullopt, {*undecoded}} : parse_document(*text);
+  ApiFile api;
   if (document.root && document.problems.empty()) document.problems = read_responses(*document.root, api);
+  if (document.problems.empty()) return api;
   std::vector<std::string> errors;
   errors.reserve(document.problems.size());
   for (const Problem& problem : document.problems)
     errors.push_back((is_inline ? "" : file + ", ") + ackboard::place_text(problem.place) + ": " +
                      problem.message +
                      (problem.nearest.empty() ? "" : " (did you mean " + in_quotes(problem.nearest) + "?)"));
-  return boost::join(errors, ". ");
+  return std::unexpected(boost::join(errors, ". "));
 }
 
 }  // namespace ackboard::trial

@@ -1,5 +1,7 @@
 #include "try/services/mongodb/mongo_client.hpp"
 
+#include <expected>
+#include <format>
 #include <random>
 
 #include "try/core/limits.hpp"
@@ -38,10 +40,9 @@ Task<MongoMessage> MongoClient::exchange(std::string command) {
   co_return failed_mongo_reply("the server does not respond");
 }
 
-// Returns the error, or an empty string.
-Task<std::string> MongoClient::log_in() {
+Task<std::expected<void, std::string>> MongoClient::log_in() {
   co_await connection_.open(address_.host, address_.port.value_or(0));
-  if (address_.user.empty()) co_return std::string();
+  if (address_.user.empty()) co_return std::expected<void, std::string>();
   std::string source = address_.name.empty() ? "admin" : address_.name;
   for (const auto& [name, value] : address_.parameters) {
     if (strcasecmp(name.c_str(), "authSource") == 0) source = value;
@@ -59,18 +60,20 @@ Task<std::string> MongoClient::log_in() {
     command = bson_joined(mongo_command("saslContinue", 1, source, next), bson_of_binary("payload", proof));
     reply = co_await exchange(command);
   }
-  if (reply.is_ok() || !connection_.is_open()) co_return reply.error();
+  if (reply.is_ok() || !connection_.is_open()) co_return reply.check_reply();
   connection_.close();
-  co_return "the login of " + address_.user + " with authSource=" + source + " failed: " + reply.error();
+  co_return std::unexpected(
+      std::format("the login of {} with authSource={} failed: {}", address_.user, source, reply.error()));
 }
 
 Task<MongoMessage> MongoClient::run(std::string command) {
   while (is_busy_) co_await loop_.sleep(Timeouts::kExitPoll);
   is_busy_ = true;
-  std::string error;
-  if (!connection_.is_open()) error = co_await log_in();
-  MongoMessage reply = failed_mongo_reply(error);
-  if (error.empty()) reply = co_await exchange(command);
+  std::expected<void, std::string> logged_in;
+  if (!connection_.is_open()) logged_in = co_await log_in();
+  MongoMessage reply;
+  if (!logged_in) reply = failed_mongo_reply(logged_in.error());
+  if (logged_in) reply = co_await exchange(command);
   is_busy_ = false;
   co_return reply;
 }

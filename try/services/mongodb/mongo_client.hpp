@@ -1,6 +1,8 @@
 // Ackboard's own session with MongoDB. Several tasks may use it at once.
 #pragma once
 
+#include <expected>
+
 #include "try/core/database_address.hpp"
 #include "try/services/mongodb/mongo_wire.hpp"
 #include "try/services/store_connection.hpp"
@@ -25,7 +27,7 @@ class MongoClient {
 
  private:
   Task<MongoMessage> exchange(std::string command);
-  Task<std::string> log_in();
+  Task<std::expected<void, std::string>> log_in();
 
   Loop& loop_;
   DatabaseAddress address_;

@@ -1,5 +1,8 @@
 #include "try/services/mongodb/mongo_snapshot.hpp"
 
+#include <expected>
+#include <tuple>
+
 #include "io/text/spelling.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/values.hpp"
@@ -25,27 +28,28 @@ void add_document_batch(const std::vector<std::string_view>& batch, std::int64_t
 
 }  // namespace
 
-Task<std::string> MongoReader::read_cursor(std::string command, std::string collection, BatchVisitor visit) {
+Task<std::expected<void, std::string>> MongoReader::read_cursor(std::string command, std::string collection,
+                                                                BatchVisitor visit) {
   constexpr int kBatchSize = 500;
-  for (std::string error;;) {
+  for (std::expected<void, std::string> visited;;) {
     const MongoMessage reply = co_await client_.run(command);
-    if (!error.empty()) co_return error;
-    if (!reply.is_ok()) co_return reply.error();
+    if (!visited) co_return visited;
+    if (!reply.is_ok()) co_return reply.check_reply();
     try {
-      if (!visit(reply.batch())) error = kTooLarge;
+      if (!visit(reply.batch())) visited = std::unexpected(kTooLarge);
     } catch (const LimitExceeded& excess) {
-      error = excess.what();
+      visited = std::unexpected(excess.what());
     }
     const std::int64_t id = bson_integer_at(reply.body, "cursor.id");
-    if (id == 0) co_return error;
+    if (id == 0) co_return visited;
     Fields cursor, more, end;
     cursor["$numberLong"] = std::to_string(id);
     more["collection"] = collection;
     more["batchSize"] = kBatchSize;
     end["cursors"].push_back(cursor);
     const std::string& database = client_.address().name;
-    command = error.empty() ? mongo_command("getMore", cursor, database, more)
-                            : mongo_command("killCursors", collection, database, end);
+    command = visited ? mongo_command("getMore", cursor, database, more)
+                      : mongo_command("killCursors", collection, database, end);
   }
 }
 
@@ -58,7 +62,7 @@ void MongoReader::add_index(const Fields& index, PlaceInfo& info) {
   }
 }
 
-Task<std::string> MongoReader::read_collection(StorePlace place, TableWriter& writer) {
+Task<std::expected<void, std::string>> MongoReader::read_collection(StorePlace place, TableWriter& writer) {
   writer.info().key.emplace_back("_id");
   writer.info().unique.emplace("_id");
   const BatchVisitor add_indexes = [&](const Batch& batch) {
@@ -66,7 +70,7 @@ Task<std::string> MongoReader::read_collection(StorePlace place, TableWriter& wr
     return true;
   };
   std::string command = mongo_command("listIndexes", place.name, client_.address().name);
-  co_await read_cursor(command, place.name, add_indexes);
+  std::ignore = co_await read_cursor(command, place.name, add_indexes);
   std::int64_t part = 0;
   const BatchVisitor add_documents = [&](const Batch& batch) {
     add_document_batch(batch, part++, last_.contains(place) ? last_.at(place).get() : nullptr, writer);
@@ -89,16 +93,16 @@ Task<> MongoReader::read(Snapshot& snapshot) {
   Fields parameters;
   parameters["nameOnly"] = parameters["authorizedCollections"] = true;
   const std::string command = mongo_command("listCollections", 1, client_.address().name, parameters);
-  std::string error = co_await read_cursor(command, "$cmd.listCollections", add_names);
-  if (!error.empty()) snapshot.unread[{store_, ""}] = error;
+  const auto listing = co_await read_cursor(command, "$cmd.listCollections", add_names);
+  if (!listing) snapshot.unread[{store_, ""}] = listing.error();
   std::size_t bytes = 0;
   for (const std::string& name : names) {
     const StorePlace place{store_, name};
     TableWriter writer(file_);
-    error = kTooLargeTogether;
-    if (bytes <= 2 * kMostSnapshotBytes) error = co_await read_collection(place, writer);
-    if (error.empty()) snapshot.add(place, writer);
-    if (!error.empty()) snapshot.unread[place] = error;
+    std::expected<void, std::string> result = std::unexpected(kTooLargeTogether);
+    if (bytes <= 2 * kMostSnapshotBytes) result = co_await read_collection(place, writer);
+    if (result) snapshot.add(place, writer);
+    if (!result) snapshot.unread[place] = result.error();
     if (snapshot.tables.contains(place)) bytes += (last_[place] = snapshot.tables.at(place))->bytes;
   }
 }

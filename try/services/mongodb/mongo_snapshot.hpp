@@ -1,6 +1,8 @@
 // Reads the collections of one database as tables. Each top-level field is a column.
 #pragma once
 
+#include <expected>
+
 #include "try/live/snapshot.hpp"
 #include "try/services/mongodb/mongo_client.hpp"
 
@@ -18,9 +20,9 @@ class MongoReader {
   using Batch = std::vector<std::string_view>;
   using BatchVisitor = std::function<bool(const Batch&)>;  // returns false to stop
 
-  // These return the error, or an empty string.
-  Task<std::string> read_cursor(std::string command, std::string collection, BatchVisitor visit);
-  Task<std::string> read_collection(StorePlace place, TableWriter& writer);
+  Task<std::expected<void, std::string>> read_cursor(std::string command, std::string collection,
+                                                     BatchVisitor visit);
+  Task<std::expected<void, std::string>> read_collection(StorePlace place, TableWriter& writer);
   void add_index(const Fields& index, PlaceInfo& info);
 
   MongoClient& client_;

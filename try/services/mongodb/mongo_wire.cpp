@@ -1,6 +1,7 @@
 #include "try/services/mongodb/mongo_wire.hpp"
 
 #include <boost/endian/conversion.hpp>
+#include <expected>
 
 #include "try/core/limits.hpp"
 #include "try/services/sql/sql_text.hpp"
@@ -91,6 +92,11 @@ MongoMessage::MongoMessage(std::string_view bytes) : id(mongo_number(bytes, 4)),
 std::string MongoMessage::error() const {
   const Fields& errors = field_at(fields, "writeErrors");
   return text_at(errors.is_array() && !errors.empty() ? errors.front() : fields, "errmsg");
+}
+
+std::expected<void, std::string> MongoMessage::check_reply() const {
+  if (std::string message = error(); !message.empty()) return std::unexpected(std::move(message));
+  return {};
 }
 
 std::vector<std::string_view> MongoMessage::batch() const {

@@ -3,6 +3,8 @@
 // Source: source/message/OP_MSG.md in mongodb/specifications.
 #pragma once
 
+#include <expected>
+
 #include "try/services/mongodb/bson_document.hpp"
 
 namespace ackboard::trial {
@@ -23,6 +25,8 @@ struct MongoMessage {
   [[nodiscard]] bool is_ok() const { return field_at(fields, "ok") == 1; }
   // The error of a reply, or that of its first failed write. Empty if there is none.
   [[nodiscard]] std::string error() const;
+  // Fails if the reply has an error message.
+  [[nodiscard]] std::expected<void, std::string> check_reply() const;
   // The documents of a reply's cursor, as views of `body`.
   [[nodiscard]] std::vector<std::string_view> batch() const;
 

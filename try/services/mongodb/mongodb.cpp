@@ -1,5 +1,7 @@
 #include "try/services/mongodb/mongodb.hpp"
 
+#include <expected>
+
 #include "try/services/mongodb/mongo_statement.hpp"
 #include "try/services/sql/allowed_databases.hpp"
 #include "try/services/sql/sql_text.hpp"
@@ -12,16 +14,18 @@ constexpr std::array<std::string_view, 2> kMongoPrefixes{"MONGODB_", "MONGO_"};
 constexpr std::array<std::string_view, 5> kMongoVariables{"DATABASE_URL", "MONGODB_URI", "MONGODB_URL",
                                                           "MONGO_URI", "MONGO_URL"};
 
-std::string mongo_url_error(const DatabaseAddress& address) {
+std::expected<void, std::string> check_mongo_url(const DatabaseAddress& address) {
   const auto is_on = [&](const char* name) {
     return address.parameters.contains(name) && address.parameters.at(name) == "true";
   };
   if (address.scheme != kMongoSchemes.front() || is_on("tls") || is_on("ssl"))
-    return "Ackboard supports neither TLS nor mongodb+srv for MongoDB: use a local server, as in "
-           "mongodb://127.0.0.1:27017/shop_test";
-  return address.name.empty()
-             ? "--database needs the name of the database, as in mongodb://127.0.0.1:27017/shop_test"
-             : "";
+    return std::unexpected(
+        "Ackboard supports neither TLS nor mongodb+srv for MongoDB: use a local server, as in "
+        "mongodb://127.0.0.1:27017/shop_test");
+  if (address.name.empty())
+    return std::unexpected(
+        "--database needs the name of the database, as in mongodb://127.0.0.1:27017/shop_test");
+  return {};
 }
 
 // A driver sends its handshake and its login to the server's own databases.
@@ -32,10 +36,11 @@ RequestCheck mongo_request_check(DatabaseRule rule) {
     const MongoMessage command(bytes.substr(0, request.size));
     const std::string name = text_at(command.fields, "$db");
     if (!is_among(name, " admin config local $external ") && !command.name.starts_with("sasl"))
-      request.denial = rule(name);
+      request.denial = rule(name).error_or("");
     // A pipeline or a bulk write can name yet another one.
     if (request.denial.empty() && is_among(command.name, " aggregate bulkWrite "))
-      request.denial = denial_of_sql(mongo_statement(command, "", 0), SqlDialect::mysql, rule);
+      request.denial =
+          check_sql_databases(mongo_statement(command, "", 0), SqlDialect::mysql, rule).error_or("");
     return request;
   }};
 }
@@ -52,15 +57,14 @@ const DatabaseKind kMongoDb{
     .user_variable = "",
     .password_variable = "",
     .session_variables = [](const DatabaseAddress&, const Variables&) { return Variables(); },
-    .missing_client =
-        [] {
-          return std::string("an SQL database. For MongoDB, give a shell command that reads $MONGODB_URI");
-        },
+    .check_client = []() -> std::expected<void, std::string> {
+      return std::unexpected("an SQL database. For MongoDB, give a shell command that reads $MONGODB_URI");
+    },
     .client_command = [](const DatabaseAddress&) { return std::string("false"); },
     .before_statement = " ",
     .before_file = " ",
     .make = make_mongo_proxy,
     .request_check = mongo_request_check,
-    .url_error = mongo_url_error};
+    .check_url = check_mongo_url};
 
 }  // namespace ackboard::trial

@@ -1,5 +1,6 @@
 #include "try/services/mysql/mysql.hpp"
 
+#include <expected>
 #include <regex>
 
 #include "io/text/shell_words.hpp"
@@ -21,9 +22,10 @@ constexpr std::array<std::string_view, 8> kMysqlVariables{"DATABASE_URL", "MYSQL
 
 std::string mysql_client() { return program_path("mariadb").empty() ? "mysql" : "mariadb"; }
 
-std::string missing_mysql_client() {
-  if (!program_path(mysql_client()).empty()) return "";
-  return "the program mariadb or mysql. Install it (on Debian: apt-get install mariadb-client)";
+std::expected<void, std::string> check_mysql_client() {
+  if (!program_path(mysql_client()).empty()) return {};
+  return std::unexpected(
+      "the program mariadb or mysql. Install it (on Debian: apt-get install mariadb-client)");
 }
 
 // An option file could send the client to another server.
@@ -47,15 +49,15 @@ std::string database_of_login(mysql::Reader login) {
 }
 
 // mysqldump writes some statements as comments that the server executes: /*!40000 DROP DATABASE shop */.
-std::string denial_of_command(std::string_view payload, const DatabaseRule& rule) {
+std::expected<void, std::string> check_mysql_command(std::string_view payload, const DatabaseRule& rule) {
   static const std::regex executed_comment(R"(/\*M?!\d*)");
   const char command = payload.empty() ? '\0' : payload.front();
   if (command == mysql::kUseDatabase) return rule(std::string(payload.substr(1)));
-  if (command != mysql::kQuery && command != mysql::kPrepare) return "";
+  if (command != mysql::kQuery && command != mysql::kPrepare) return {};
   std::string sql(
       payload.substr(std::min(payload.find_first_not_of(std::string_view("\0\1", 2), 1), payload.size())));
   if (sql.find("/*") != std::string::npos) sql = std::regex_replace(sql, executed_comment, " ");
-  return denial_of_sql(mysql::standard_sql(std::move(sql)), SqlDialect::mysql, rule);
+  return check_sql_databases(mysql::standard_sql(std::move(sql)), SqlDialect::mysql, rule);
 }
 
 RequestCheck mysql_request_check(DatabaseRule rule) {
@@ -64,9 +66,10 @@ RequestCheck mysql_request_check(DatabaseRule rule) {
             if (request.size == 0) return request;
             const std::string_view payload = bytes.substr(0, request.size).substr(mysql::kHeaderSize);
             if (!std::exchange(has_logged_in, true))
-              request.denial = rule(database_of_login(mysql::Reader(payload)));
+              request.denial = rule(database_of_login(mysql::Reader(payload))).error_or("");
             // Only a command has the sequence number 0.
-            if (bytes[mysql::kHeaderSize - 1] == 0) request.denial = denial_of_command(payload, rule);
+            if (bytes[mysql::kHeaderSize - 1] == 0)
+              request.denial = check_mysql_command(payload, rule).error_or("");
             return request;
           },
           [](std::string bytes) {
@@ -87,7 +90,7 @@ const DatabaseKind kMysql{
     .user_variable = "USER",
     .password_variable = "MYSQL_PWD",
     .session_variables = [](const DatabaseAddress&, const Variables&) { return Variables(); },
-    .missing_client = missing_mysql_client,
+    .check_client = check_mysql_client,
     .client_command = mysql_command,
     .before_statement = " --execute=",
     .before_file = " <",

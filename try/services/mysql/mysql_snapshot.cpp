@@ -1,6 +1,7 @@
 #include "try/services/mysql/mysql_snapshot.hpp"
 
 #include <boost/algorithm/string/replace.hpp>
+#include <expected>
 
 #include "io/text/percent_coding.hpp"
 #include "try/services/mysql/mysql_login.hpp"
@@ -53,10 +54,10 @@ Task<> StoreReader::log_in() {
   co_await run("set session transaction isolation level repeatable read", none);
 }
 
-Task<std::string> StoreReader::query(std::string sql, RowHandler on_row) {
+Task<std::expected<void, std::string>> StoreReader::query(std::string sql, RowHandler on_row) {
   const std::string request = packet(kQuery + sql);
   if (error_.empty()) co_await connection_.send(request);
-  std::string error;
+  std::expected<void, std::string> outcome;
   for (response_ = Response(kQuery, Login::kCapabilities); error_.empty() && !response_.is_complete();) {
     // Most packets have arrived already, and a coroutine for each would double the time.
     std::string bytes(connection_.take(packet_size(connection_.pending())));
@@ -64,14 +65,16 @@ Task<std::string> StoreReader::query(std::string sql, RowHandler on_row) {
     if (bytes.empty()) break;
     const Response::Part part = response_.read(std::string_view(bytes).substr(kHeaderSize));
     if (part.row && on_row) on_row(*part.row);
-    if (part.result) error = part.result->error;
+    if (!part.result) continue;
+    outcome = {};
+    if (!part.result->error.empty()) outcome = std::unexpected(part.result->error);
   }
-  co_return error;
+  co_return outcome;
 }
 
 Task<> StoreReader::run(std::string sql, RowHandler on_row) {
-  const std::string error = co_await query(sql, on_row);
-  if (error_.empty()) error_ = error;
+  const auto outcome = co_await query(sql, on_row);
+  if (!outcome && error_.empty()) error_ = outcome.error();
 }
 
 Task<> StoreReader::read_catalog() {
@@ -102,8 +105,8 @@ Task<> StoreReader::list_columns() {
   co_await run(kInvisibleQuery, on_column);
 }
 
-Task<std::string> StoreReader::read_rows(std::string part, std::string columns, std::string rest,
-                                         TableWriter& writer) {
+Task<std::expected<void, std::string>> StoreReader::read_rows(std::string part, std::string columns,
+                                                              std::string rest, TableWriter& writer) {
   std::string packed;
   const RowHandler on_row = [&](const Row& row) {
     if (writer.is_too_large()) return;
@@ -119,13 +122,14 @@ Task<std::string> StoreReader::read_rows(std::string part, std::string columns, 
 
 // MySQL has no reliable sign that a row has changed, so the server sums up a checksum of each row. The outer
 // CRC reads the inner ones as decimal text. Otherwise equal changes of two rows could cancel out.
-Task<std::string> StoreReader::read_changed_parts(std::string name, const KnownTable& table,
-                                                  TableWriter& writer) {
+Task<std::expected<void, std::string>> StoreReader::read_changed_parts(std::string name,
+                                                                       const KnownTable& table,
+                                                                       TableWriter& writer) {
   const RowHandler none;
   const std::string source = in_backticks(name),
                     header = "select " + table.columns + " from " + source + " limit 0";
-  std::string error = co_await query(header, none);
-  if (!error.empty()) co_return error;
+  auto outcome = co_await query(header, none);
+  if (!outcome) co_return outcome;
   std::string checksum = "crc32(concat_ws(','", changed;
   for (const auto& column : response_.columns())
     checksum += ", ifnull(crc32(" + in_backticks(column.name) + "), -1)";
@@ -139,15 +143,15 @@ Task<std::string> StoreReader::read_changed_parts(std::string name, const KnownT
   };
   const std::string sums = "select c" + to_part + ", sum(c), count(*) from (select " + checksum + " c from " +
                            source + " limit " + std::to_string(kMostSnapshotRows + 1) + ") t group by 1";
-  error = co_await query(sums, on_part);
-  if (rows > kMostSnapshotRows) error = kTooLarge;
-  if (!error.empty() || changed.empty()) co_return error;
+  outcome = co_await query(sums, on_part);
+  if (rows > kMostSnapshotRows) co_return std::unexpected(kTooLarge);
+  if (!outcome || changed.empty()) co_return outcome;
   const std::string part = checksum + to_part, rest = source + " where " + part + " in (" + changed + ")";
-  error = co_await read_rows(part, table.columns, rest, writer);
+  outcome = co_await read_rows(part, table.columns, rest, writer);
   // An engine without transactions, such as MyISAM, can change between the two queries.
-  if (error.empty() && writer.rows() != rows && !writer.is_too_large())
-    error = "it changed while it was read";
-  co_return error;
+  if (outcome && writer.rows() != rows && !writer.is_too_large())
+    co_return std::unexpected("it changed while it was read");
+  co_return outcome;
 }
 
 Task<> StoreReader::read_table(std::string name, KnownTable& table) {
@@ -155,13 +159,13 @@ Task<> StoreReader::read_table(std::string name, KnownTable& table) {
                     all = in_backticks(name) + " limit " + std::to_string(kMostSnapshotRows + 1);
   TableWriter writer(row_file_, table.info);
   const bool had_many_rows = table.contents && table.contents->rows > kFewRows;
-  if (!had_many_rows) table.unread = co_await read_rows(one_part, table.columns, few, writer);
+  if (!had_many_rows) table.unread = (co_await read_rows(one_part, table.columns, few, writer)).error_or("");
   if (had_many_rows || writer.rows() > kFewRows) {
     writer = TableWriter(row_file_, table.info);
-    table.unread = co_await read_changed_parts(name, table, writer);
+    table.unread = (co_await read_changed_parts(name, table, writer)).error_or("");
     if (!table.unread.empty() && table.unread != kTooLarge) {
       writer = TableWriter(row_file_, table.info);
-      table.unread = co_await read_rows(one_part, table.columns, all, writer);
+      table.unread = (co_await read_rows(one_part, table.columns, all, writer)).error_or("");
     }
   }
   if (writer.is_too_large()) table.unread = kTooLarge;

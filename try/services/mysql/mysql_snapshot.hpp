@@ -1,6 +1,8 @@
 // Reads every table of a MySQL database, in one read-only transaction on a session that stays open.
 #pragma once
 
+#include <expected>
+
 #include "try/live/snapshot.hpp"
 #include "try/services/mysql/mysql_response.hpp"
 #include "try/services/store_connection.hpp"
@@ -26,13 +28,17 @@ class StoreReader {
   // After a failure of the connection, these set error_ and do nothing more.
   Task<std::string> next_packet();
   Task<> log_in();
-  Task<std::string> query(std::string sql, RowHandler on_row);  // returns the server's error
-  Task<> run(std::string sql, RowHandler on_row);               // any error is a failure
+  // Fails with the server's error.
+  Task<std::expected<void, std::string>> query(std::string sql, RowHandler on_row);
+  Task<> run(std::string sql, RowHandler on_row);  // any error is a failure
   Task<> read_catalog();
   Task<> list_columns();
-  // These two return the server's error. `part` is the expression for a row's part, and `rest` follows FROM.
-  Task<std::string> read_rows(std::string part, std::string columns, std::string rest, TableWriter& writer);
-  Task<std::string> read_changed_parts(std::string name, const KnownTable& table, TableWriter& writer);
+  // These two fail with the server's error. `part` is the expression for a row's part, and `rest` follows
+  // FROM.
+  Task<std::expected<void, std::string>> read_rows(std::string part, std::string columns, std::string rest,
+                                                   TableWriter& writer);
+  Task<std::expected<void, std::string>> read_changed_parts(std::string name, const KnownTable& table,
+                                                            TableWriter& writer);
   Task<> read_table(std::string name, KnownTable& table);
   Task<> read_all();
 

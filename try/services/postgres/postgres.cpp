@@ -2,6 +2,7 @@
 #include "try/services/postgres/postgres.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
 
 #include "io/text/shell_words.hpp"
 #include "try/process/processes.hpp"
@@ -48,9 +49,10 @@ Variables postgres_session_variables(const DatabaseAddress& address, const Varia
   return options.empty() ? Variables() : Variables{{"PGOPTIONS", boost::trim_left_copy(options)}};
 }
 
-std::string missing_psql() {
-  return program_path("psql").empty() ? "psql. Install it (on Debian: apt-get install postgresql-client)"
-                                      : "";
+std::expected<void, std::string> check_psql() {
+  if (program_path("psql").empty())
+    return std::unexpected("psql. Install it (on Debian: apt-get install postgresql-client)");
+  return {};
 }
 
 // psql gets no URL, because it knows no ORM's parameters, and quotes a URL that it cannot read.
@@ -69,13 +71,13 @@ std::string psql_command(const DatabaseAddress& address) {
 
 CheckedRequest checked_start(std::string_view bytes, const DatabaseRule& rule) {
   constexpr std::size_t kShortest = 8;
-  if (bytes.starts_with('\x16')) return {.denial = rule("behind sslnegotiation=direct")};
+  if (bytes.starts_with('\x16')) return {.denial = rule("behind sslnegotiation=direct").error_or("")};
   const std::size_t size = std::max<std::size_t>(bytes.size() < kShortest ? 0 : read_int32(bytes), kShortest);
   if (bytes.size() < size) return {};
   const std::uint32_t code = read_int32(bytes.substr(4));
   if (code == kWantsTls) return {.size = size, .reply = "S", .starts_tls = true};
   if (code == kWantsEncryption) return {.size = size, .reply = "N"};
-  return {.size = size, .denial = rule(requested_database(std::string(bytes.substr(0, size))))};
+  return {.size = size, .denial = rule(requested_database(std::string(bytes.substr(0, size)))).error_or("")};
 }
 
 // A session stays in the database of its login, but it can drop another, as pg_restore --create does.
@@ -86,7 +88,8 @@ RequestCheck postgres_request_check(DatabaseRule rule) {
     if (request.size > 0 && has_started && (bytes.front() == 'Q' || bytes.front() == 'P')) {
       std::string_view sql = bytes.substr(5, request.size - 5);
       if (bytes.front() == 'P') sql.remove_prefix(sql.find('\0') + 1);  // the statement's name
-      request.denial = denial_of_sql(sql.substr(0, sql.find('\0')), SqlDialect::psql, rule);
+      request.denial =
+          check_sql_databases(sql.substr(0, sql.find('\0')), SqlDialect::psql, rule).error_or("");
     }
     has_started = has_started || (request.size > 0 && request.reply.empty());
     return request;
@@ -104,7 +107,7 @@ const DatabaseKind kPostgres{.schemes = kPostgresSchemes,
                              .user_variable = "PGUSER",
                              .password_variable = "PGPASSWORD",
                              .session_variables = postgres_session_variables,
-                             .missing_client = missing_psql,
+                             .check_client = check_psql,
                              .client_command = psql_command,
                              .before_statement = " -c ",
                              .before_file = " -f ",

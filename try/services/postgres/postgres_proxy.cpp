@@ -1,6 +1,7 @@
 // PostgreSQL's side of the SQL proxy. Source: the PostgreSQL manual, "Frontend/Backend Protocol".
 #include <boost/algorithm/string.hpp>
 #include <cstring>
+#include <expected>
 
 #include "try/core/limits.hpp"
 #include "try/core/net/address.hpp"
@@ -303,8 +304,9 @@ class PostgresProxy : public SqlProxy {
       co_return false;
     }
     link->database = boost::to_lower_copy(requested_database(startup));
-    if (const std::string denial = rule_ ? rule_(requested_database(startup)) : ""; !denial.empty()) {
-      loop.refuse(denial);
+    if (const auto checked = rule_ ? rule_(requested_database(startup)) : std::expected<void, std::string>();
+        !checked) {
+      loop.refuse(checked.error());
       co_return false;
     }
     co_await write_bytes(link->server, startup);

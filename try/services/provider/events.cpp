@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/replace.hpp>
+#include <expected>
 
 #include "try/core/base64.hpp"
 #include "try/services/provider/stripe_objects.hpp"
@@ -134,18 +135,19 @@ Events events_of(const TrialOptions& options) {
   return events;
 }
 
-std::string objects_error(const TrialOptions& options) {
+std::expected<void, std::string> check_objects_option(const TrialOptions& options) {
   const Fields changes = object_changes(options, 0);
   if (!changes.is_object() || !std::ranges::all_of(changes, &Fields::is_object))
-    return R"(--objects must be a JSON object of objects, such as {"customer": {"name": "Ada"}})";
+    return std::unexpected(
+        R"(--objects must be a JSON object of objects, such as {"customer": {"name": "Ada"}})");
   for (const auto& change : changes.items()) {
     const std::string& name = change.key();
     const bool is_id = stripe_type_of_id(name) != nullptr || operation_of("/" + name) == "/*";
     if (name != "event" && stripe_type_named(name) == nullptr && !is_id)
-      return "--objects has \"" + name +
-             "\", which is neither a type such as checkout.session nor an object's ID";
+      return std::unexpected("--objects has \"" + name +
+                             "\", which is neither a type such as checkout.session nor an object's ID");
   }
-  return "";
+  return {};
 }
 
 }  // namespace ackboard::trial

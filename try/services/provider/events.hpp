@@ -1,6 +1,8 @@
 // The events that the webhook source sends for a payment, and that the mock provider knows.
 #pragma once
 
+#include <expected>
+
 #include "try/services/provider/fields.hpp"
 #include "try/trial.hpp"
 
@@ -40,7 +42,7 @@ Events events_of(const TrialOptions& options);
 
 // The value of --objects for a job. It is no JSON object if the option is invalid.
 Fields object_changes(const TrialOptions& options, JobId id);
-// Why --objects is of no use, or an empty string.
-std::string objects_error(const TrialOptions& options);
+// Fails unless --objects maps known types or IDs to JSON objects.
+std::expected<void, std::string> check_objects_option(const TrialOptions& options);
 
 }  // namespace ackboard::trial

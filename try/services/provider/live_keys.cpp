@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <expected>
 
 #include "try/process/env_files.hpp"
 
@@ -34,17 +35,17 @@ std::string live_variable_text(const InheritedVariable& variable) {
 
 }  // namespace
 
-std::string live_key_error(const TrialOptions& options) {
+std::expected<void, std::string> check_no_live_key(const TrialOptions& options) {
   for (const auto& [name, value] : given_variables(options)) {
-    if (has_live_key(value)) return live_variable_text({name, value});
+    if (has_live_key(value)) return std::unexpected(live_variable_text({name, value}));
   }
   if (std::ranges::any_of(options.command, has_live_key) ||
       has_live_key(options.setting("start") + " " + options.setting("worker")))
-    return live_key_sentence("the command") + ". Use a test key";
+    return std::unexpected(live_key_sentence("the command") + ". Use a test key");
   for (const InheritedVariable& each : inherited_variables(options)) {
-    if (each.is_loaded && has_live_key(each.value)) return live_variable_text(each);
+    if (each.is_loaded && has_live_key(each.value)) return std::unexpected(live_variable_text(each));
   }
-  return "";
+  return {};
 }
 
 std::string test_key_advice(const TrialOptions& options, const std::string& output) {

@@ -1,15 +1,16 @@
 // The guard that keeps a consumer with a live API key from starting: its retries would move real money.
 #pragma once
 
+#include <expected>
 #include <string>
 
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
 
-// Searches the consumer's environment, its command, and the .env files that it loads. Returns an
-// error that says where a live key is without showing it, or an empty string.
-std::string live_key_error(const TrialOptions& options);
+// Searches the consumer's environment, its command, and the .env files that it loads. Fails if it finds a
+// live key. The error says where the key is, without showing it.
+std::expected<void, std::string> check_no_live_key(const TrialOptions& options);
 // A warning for each live key in a .env file that the consumer may not load, such as .env.production.
 std::vector<std::string> live_key_warnings(const TrialOptions& options);
 

@@ -1,6 +1,7 @@
 #include "try/services/provider/object_store.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "try/services/provider/object_query.hpp"
 
@@ -109,11 +110,10 @@ ProviderAnswer ObjectStore::look_up(const Call& call) {
   const std::string nested = collection + "/" + id + "/" + action;
   std::vector<const Fields*> members;
   for (const Fields& each : field_at(field_at(object->fields, action), "data")) members.push_back(&each);
-  // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot compile views
-  for (auto each = objects_.rbegin(); each != objects_.rend(); ++each) {
-    if (each->collection == nested ||
-        (each->collection == "/v1/" + action && text_at(each->fields, type->name) == id))
-      members.push_back(&each->fields);
+  for (const Stored& each : std::views::reverse(objects_)) {
+    if (each.collection == nested ||
+        (each.collection == "/v1/" + action && text_at(each.fields, type->name) == id))
+      members.push_back(&each.fields);
   }
   return page_of(members, call, false);
 }
@@ -136,18 +136,17 @@ ProviderAnswer ObjectStore::list(const Call& call, bool is_search) {
       });
   std::vector<const Fields*> found;
   std::string late;
-  // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot compile views
-  for (auto each = objects_.rbegin(); each != objects_.rend(); ++each) {
-    if (each->collection != call.route.collection || each->fields.contains("deleted") ||
-        (each->is_given && hides_given))
+  for (const Stored& each : std::views::reverse(objects_)) {
+    if (each.collection != call.route.collection || each.fields.contains("deleted") ||
+        (each.is_given && hides_given))
       continue;
-    if (!(is_search && query ? query->matches(each->fields) : passes_filters(each->fields, parameters)))
+    if (!(is_search && query ? query->matches(each.fields) : passes_filters(each.fields, parameters)))
       continue;
     // Stripe's index may lag by a minute, and by much more in an outage. A redelivery can come sooner.
-    if (is_search && !each->is_given) {
-      late = text_at(each->fields, "object");
+    if (is_search && !each.is_given) {
+      late = text_at(each.fields, "object");
     } else {
-      found.push_back(&each->fields);
+      found.push_back(&each.fields);
     }
   }
   ProviderAnswer answer = page_of(found, call, is_search);

@@ -128,13 +128,13 @@ class MockProvider : public Service, private ServiceContext {
     const std::string name = options.setting("provider");
     const auto* const named = std::ranges::find(kProductNames, name);
     if (named == kProductNames.end()) {
-      loop.refuse(provider_error(options));
+      loop.refuse(check_provider_name(options).error());
     } else if (!name.empty()) {
       product_ = static_cast<Product>(named - kProductNames.begin());
     }
-    for (const std::string& error : {live_key_error(options), objects_error(options),
-                                     stripe_version_error(options.setting("stripe-version"))}) {
-      if (!error.empty()) loop.refuse(error);
+    for (const auto& checked : {check_no_live_key(options), check_objects_option(options),
+                                check_stripe_version_option(options.setting("stripe-version"))}) {
+      if (!checked) loop.refuse(checked.error());
     }
     if (options.separates_api_objects)
       traits.notes.insert(

@@ -2,6 +2,7 @@
 
 #include <boost/algorithm/string/classification.hpp>
 #include <boost/algorithm/string/predicate.hpp>
+#include <expected>
 
 #include "try/services/provider/stripe_objects.hpp"
 
@@ -68,14 +69,16 @@ void rename_stripe_values(Fields& value, const std::string& version) {
 
 }  // namespace
 
-std::string stripe_version_error(const std::string& version) {
-  if (version.empty()) return "";
+std::expected<void, std::string> check_stripe_version_option(const std::string& version) {
+  if (version.empty()) return {};
   if (!is_stripe_version(version))
-    return "--stripe-version takes a date such as 2025-03-31, or a version such as 2025-03-31.basil";
+    return std::unexpected(
+        "--stripe-version takes a date such as 2025-03-31, or a version such as 2025-03-31.basil");
   const std::string oldest = text_at(stripe_versions(), "oldest");
-  return version < oldest
-             ? "--stripe-version knows no version before " + oldest + ". Send a captured event with --payload"
-             : "";
+  if (version < oldest)
+    return std::unexpected("--stripe-version knows no version before " + oldest +
+                           ". Send a captured event with --payload");
+  return {};
 }
 
 std::vector<RemovedField> removed_stripe_fields() {

@@ -2,12 +2,14 @@
 // one.
 #pragma once
 
+#include <expected>
+
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
 
-// Why the value of --stripe-version is invalid, or an empty string.
-std::string stripe_version_error(const std::string& version);
+// Fails if the value of --stripe-version is invalid.
+std::expected<void, std::string> check_stripe_version_option(const std::string& version);
 
 struct RemovedField {
   std::string name, version;  // "invoice.subscription" and "2025-03-31"

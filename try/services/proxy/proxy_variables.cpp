@@ -2,6 +2,8 @@
 
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/predicate.hpp>
+#include <expected>
+#include <format>
 
 #include "try/core/stand_in.hpp"
 #include "try/services/proxy/temporary_redis.hpp"
@@ -16,13 +18,14 @@ Url proxied_url(const std::string& address) {
   return url;
 }
 
-std::string proxy_address_error(const std::string& name, const std::string& address) {
+std::expected<void, std::string> check_proxy_address(const std::string& name, const std::string& address) {
   const Url url = proxied_url(address);
   if (address == kTemporary ? can_be_temporary_redis(name)
                             : !url.host.empty() && url.port && !url.has_bad_port())
-    return "";
-  return "--proxy " + name + " needs HOST:PORT or a URL with a port, such as 127.0.0.1:6379" +
-         (can_be_temporary_redis(name) ? ", or the word temporary" : "");
+    return {};
+  return std::unexpected(
+      std::format("--proxy {} needs HOST:PORT or a URL with a port, such as 127.0.0.1:6379{}", name,
+                  can_be_temporary_redis(name) ? ", or the word temporary" : ""));
 }
 
 std::string variable_stem(const std::string& name) {

@@ -1,6 +1,8 @@
 #include "try/services/proxy/redis_keys.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
+#include <format>
 
 #include "io/text/unit_text.hpp"
 #include "try/services/proxy/resp.hpp"
@@ -38,23 +40,26 @@ std::string temporary_redis_advice(const std::string& name) {
   return "Use " + redis_store_name(can_be_temporary_redis(name) ? name : "redis") + "=temporary, ";
 }
 
-std::string refusal_of_keys(const std::string& name, const std::string& database, std::uint64_t keys) {
-  if (keys == 0) return "";
-  return (database.empty() ? "" : "database " + database + " of ") + "the Redis of " +
-         redis_store_name(name) + " has " + counted(keys, "key") +
-         ", which the trial could change or delete. " + temporary_redis_advice(name) +
-         "or add --disposable if its keys may be lost";
+std::expected<void, std::string> check_key_count(const std::string& name, const std::string& database,
+                                                 std::uint64_t keys) {
+  if (keys == 0) return {};
+  return std::unexpected(
+      std::format("{}the Redis of {} has {}, which the trial could change or delete. {}or add --disposable "
+                  "if its keys may be lost",
+                  database.empty() ? "" : "database " + database + " of ", redis_store_name(name),
+                  counted(keys, "key"), temporary_redis_advice(name)));
 }
 
-std::string refusal_for_reply(const std::string& name, const std::string& database,
-                              const std::string& reply) {
+std::expected<void, std::string> check_key_reply(const std::string& name, const std::string& database,
+                                                 const std::string& reply) {
   if (reply.starts_with('-'))
-    return "Ackboard cannot tell whether the Redis of " + redis_store_name(name) + " has keys (" +
-           reply.substr(1, reply.find('\r') - 1) + "). " + temporary_redis_advice(name) +
-           "put the login in its URL, or add --disposable if its keys may be lost";
+    return std::unexpected(std::format(
+        "Ackboard cannot tell whether the Redis of {} has keys ({}). {}put the login in its URL, or add "
+        "--disposable if its keys may be lost",
+        redis_store_name(name), reply.substr(1, reply.find('\r') - 1), temporary_redis_advice(name)));
   std::uint64_t keys = reply.starts_with(':') ? std::strtoull(&reply[1], nullptr, 10) : 0;
   for (const auto& each : keys_by_database(reply)) keys += each.second;
-  return refusal_of_keys(name, database, keys);
+  return check_key_count(name, database, keys);
 }
 
 // The arguments that are empty are left out.
@@ -88,8 +93,9 @@ Task<> count_redis_keys(Loop* loop, Url url, KeyReplies* replies) {
 
 }  // namespace
 
-std::string redis_refusal(const TrialOptions& options, const std::string& name, const Url& url) {
-  if (options.has_disposable_stores() || options.started_servers.contains(name)) return "";
+std::expected<void, std::string> check_redis_is_empty(const TrialOptions& options, const std::string& name,
+                                                      const Url& url) {
+  if (options.has_disposable_stores() || options.started_servers.contains(name)) return {};
   auto& refusals = options.before->refusals;
   const std::string store = redis_store_name(name), database = database_in_url(url);
   if (const auto known = refusals.find(store); known != refusals.end()) return known->second;
@@ -97,25 +103,26 @@ std::string redis_refusal(const TrialOptions& options, const std::string& name, 
   Loop loop;
   loop.run_alone(count_redis_keys(&loop, url, &replies), options.interrupted);
   const std::string& reply = database.empty() ? replies.keyspace : replies.size;
-  if (reply.empty()) return "";
+  if (reply.empty()) return {};
   for (const auto& [number, keys] : keys_by_database(replies.keyspace))
-    refusals[(store + "/").append(number)] = refusals[store + "/all"] = refusal_of_keys(name, number, keys);
-  return refusals[store] = refusal_for_reply(name, database, reply);
+    refusals[(store + "/").append(number)] = refusals[store + "/all"] = check_key_count(name, number, keys);
+  return refusals[store] = check_key_reply(name, database, reply);
 }
 
-std::string redis_command_refusal(const TrialOptions& options, const std::string& name, const Url& url,
-                                  const std::string& command, const std::string& database,
-                                  const Caller& caller) {
+std::expected<void, std::string> check_redis_command(const TrialOptions& options, const std::string& name,
+                                                     const Url& url, const std::string& command,
+                                                     const std::string& database, const Caller& caller) {
   auto& refusals = options.before->refusals;
   const std::string store = redis_store_name(name);
-  if (!refusals.contains(store)) refusals.try_emplace(store, redis_refusal(options, name, url));
+  if (!refusals.contains(store)) refusals.try_emplace(store, check_redis_is_empty(options, name, url));
   // A channel belongs to no database.
-  if (!refusals.at(store).empty() || is_resp_housekeeping(command) || command.ends_with("SUBSCRIBE") ||
+  if (!refusals.at(store) || is_resp_housekeeping(command) || command.ends_with("SUBSCRIBE") ||
       command.ends_with("PUBLISH"))
     return refusals.at(store);
   const auto other = refusals.find(store + "/" + (command == "FLUSHALL" ? "all" : database));
-  return other == refusals.end() ? ""
-                                 : caller.title() + " leaves the database of the URL, and " + other->second;
+  if (other == refusals.end()) return {};
+  return std::unexpected(caller.title() + " leaves the database of the URL, and " +
+                         other->second.error_or(""));
 }
 
 RequestCheck redis_request_check(const TrialOptions& options, const std::string& name, const Url& url,
@@ -126,7 +133,7 @@ RequestCheck redis_request_check(const TrialOptions& options, const std::string&
     if (request.size == 0) return request;
     const std::string command = resp_command(bytes = bytes.substr(0, request.size));
     if (command == "SELECT") database = resp_words(bytes).back();
-    request.denial = redis_command_refusal(options, name, url, command, database, caller);
+    request.denial = check_redis_command(options, name, url, command, database, caller).error_or("");
     return request;
   }};
 }

@@ -19,10 +19,9 @@ std::string RedisProtocol::target_of(std::string_view request) const {
 std::optional<ProxyRequest> RedisProtocol::read_request(std::string& bytes) {
   if (options.started_servers.contains(server_.name)) bytes = with_default_login(std::move(bytes));
   const std::string command = resp_command(bytes);
-  if (const std::string refusal =
-          redis_command_refusal(options, server_.name, server_.url, command, link_.database);
-      !refusal.empty()) {
-    loop.refuse(refusal);
+  if (const auto checked = check_redis_command(options, server_.name, server_.url, command, link_.database);
+      !checked) {
+    loop.refuse(checked.error());
     client_->close();
     return std::nullopt;
   }

@@ -1,6 +1,9 @@
 // The servers of --proxy: their ports, their snapshots, and the choice of a protocol for each connection.
 #include "try/services/proxy/tcp_proxy.hpp"
 
+#include <expected>
+#include <format>
+
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/judge/recovery.hpp"
@@ -82,11 +85,11 @@ class AnyProxy : public Service, private ServiceContext {
     return unused_server() != nullptr && !traits.other_servers.empty();
   }
 
-  [[nodiscard]] std::string baseline_error() const override {
+  [[nodiscard]] std::expected<void, std::string> check_baseline() const override {
     const ProxiedServer* const unused = unused_server();
-    if (unused == nullptr) return "";
-    return "your consumer did not connect to " + unused->name + " through Ackboard's proxy." +
-           advice_for(*unused);
+    if (unused == nullptr) return {};
+    return std::unexpected(std::format("your consumer did not connect to {} through Ackboard's proxy.{}",
+                                       unused->name, advice_for(*unused)));
   }
 
   Task<> read_store(Snapshot& snapshot) override {
@@ -141,8 +144,8 @@ class AnyProxy : public Service, private ServiceContext {
 
   void add_server(const std::string& name, const std::string& address) {
     Url url = proxied_url(address);
-    if (const std::string error = proxy_address_error(name, address); !error.empty())
-      return loop.refuse(error);
+    if (const auto checked = check_proxy_address(name, address); !checked)
+      return loop.refuse(checked.error());
     url.host = resolve_allowed("the server " + name, url.host, options, loop);
     const bool is_redis = names_redis(name, url);
     servers_.push_back({{name, url, is_redis}, {name, RedisReader(loop, name, url), is_redis}});

@@ -4,6 +4,7 @@
 #include <boost/algorithm/string.hpp>
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/erase.hpp>
+#include <expected>
 #include <sstream>
 
 #include "try/core/guess/early_work.hpp"
@@ -128,24 +129,25 @@ class MailSink : public Service, private ServiceContext {
 
   [[nodiscard]] std::string hint() const override { return hint_; }
 
-  [[nodiscard]] std::string baseline_error() const override {
+  [[nodiscard]] std::expected<void, std::string> check_baseline() const override {
     const auto has_mail = [](const Job& job) { return job.mails > 0; };
     Contract contract;
     read_contract(options.setting("contract"), contract);
     if (std::ranges::any_of(history.fault_free().jobs, has_mail)) {
       record_copies(contract);
-      return "";
+      return {};
     }
     const auto expects_none = [](const ContractEffect& each) {
       return each.place.text() == "mail" && each.number == 0.0;
     };
-    if (hint_.empty() && std::ranges::any_of(contract.effects, expects_none)) return "";
-    if (hint_.empty() && record_early_read()) return "";
-    return "your consumer sent no mail to Ackboard's mail server." +
-           (hint_.empty() ? " Make it read SMTP_HOST and SMTP_PORT, give its port with --listen smtp=PORT, "
-                            "or remove --smtp. If this message rightly causes no mail, add \"mail\": 0 to "
-                            "the effects of your contract."
-                          : hint_);
+    if (hint_.empty() && std::ranges::any_of(contract.effects, expects_none)) return {};
+    if (hint_.empty() && record_early_read()) return {};
+    return std::unexpected(
+        "your consumer sent no mail to Ackboard's mail server." +
+        (hint_.empty() ? " Make it read SMTP_HOST and SMTP_PORT, give its port with --listen smtp=PORT, "
+                         "or remove --smtp. If this message rightly causes no mail, add \"mail\": 0 to "
+                         "the effects of your contract."
+                       : hint_));
   }
 
  private:

@@ -1,6 +1,8 @@
 #include "try/services/sql/allowed_databases.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
+#include <format>
 
 #include "try/core/net/address.hpp"
 #include "try/services/inherited/named_servers.hpp"
@@ -71,24 +73,25 @@ DatabaseRule database_rule(const TrialOptions& options, const Caller& caller) {
   std::set<std::string> named{"", boost::to_lower_copy(own.name)};
   for (const VariableList* const texts : {&options.environment, &caller.given})
     add_named_databases(*texts, own, named);
-  return [=, title = caller.title()](const std::string& name) -> std::string {
-    if (is_test_database(name) || named.contains(boost::to_lower_copy(name))) return "";
-    return "Ackboard denied " + title + "'s use of the database " + name +
-           ", which does not look like a test database. Make it use " + own.name +
-           ", which DATABASE_URL names. To let the trial use every database of that server, add "
-           "--allow-host " +
-           server;
+  return [=, title = caller.title()](const std::string& name) -> std::expected<void, std::string> {
+    if (is_test_database(name) || named.contains(boost::to_lower_copy(name))) return {};
+    return std::unexpected(
+        std::format("Ackboard denied {}'s use of the database {}, which does not look like a test database. "
+                    "Make it use {}, which DATABASE_URL names. To let the trial use every database of that "
+                    "server, add --allow-host {}",
+                    title, name, own.name, server));
   };
 }
 
-std::string denial_of_sql(std::string_view sql, SqlDialect dialect, const DatabaseRule& rule) {
+std::expected<void, std::string> check_sql_databases(std::string_view sql, SqlDialect dialect,
+                                                     const DatabaseRule& rule) {
   constexpr std::size_t kLongestHead = 200;
   for (const SqlTokens& statement : statements_of(sql, kLongestHead)) {
     for (const std::string& name : databases_used_by(statement, dialect)) {
-      if (std::string denial = rule(name); !denial.empty()) return denial;
+      if (auto checked = rule(name); !checked) return checked;
     }
   }
-  return "";
+  return {};
 }
 
 }  // namespace ackboard::trial

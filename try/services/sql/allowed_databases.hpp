@@ -2,6 +2,8 @@
 // own database too.
 #pragma once
 
+#include <expected>
+
 #include "try/process/protection.hpp"
 #include "try/services/request_check.hpp"
 #include "try/services/sql/client_script.hpp"
@@ -12,6 +14,7 @@ namespace ackboard::trial {
 DatabaseRule database_rule(const TrialOptions& options, const Caller& caller);
 
 // Applies the rule to each database that the SQL drops. MySQL can also switch to one, and change its tables.
-std::string denial_of_sql(std::string_view sql, SqlDialect dialect, const DatabaseRule& rule);
+std::expected<void, std::string> check_sql_databases(std::string_view sql, SqlDialect dialect,
+                                                     const DatabaseRule& rule);
 
 }  // namespace ackboard::trial

@@ -1,6 +1,8 @@
 #include "try/services/sql/database.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
+#include <format>
 
 #include "io/text/nearest.hpp"
 #include "io/text/percent_coding.hpp"
@@ -95,20 +97,22 @@ bool is_local_supabase(const DatabaseAddress& address, const TrialOptions& optio
          boost::contains(options.setting("proxy"), "http://");
 }
 
-std::string database_url_error(const DatabaseAddress& address, const DatabaseKind& kind,
-                               const TrialOptions& options) {
+std::expected<void, std::string> check_database_url(const DatabaseAddress& address, const DatabaseKind& kind,
+                                                    const TrialOptions& options) {
   if (const std::string parameter = bypassing_parameter(address); !parameter.empty())
-    return "put the database's host, port and name before the question mark, as in " +
-           std::string(kind.schemes.front()) + "://USER:PASSWORD@127.0.0.1:PORT/NAME: \"" + parameter +
-           "=\" in the query string would bypass Ackboard's proxy, as would a Unix socket";
+    return std::unexpected(
+        std::format("put the database's host, port and name before the question mark, as in "
+                    "{}://USER:PASSWORD@127.0.0.1:PORT/NAME: \"{}=\" in the query string would bypass "
+                    "Ackboard's proxy, as would a Unix socket",
+                    kind.schemes.front(), parameter));
   if (address.port <= 0 || address.port > 65535)
-    return "the port of --database must be a number from 1 to 65535";
-  if (is_test_database(address.name) || is_local_supabase(address, options)) return "";
-  return "the database " + address.name + " does not look like a test database: use " +
-         (kind.schemes.front() == "mongodb" ? ""
-          : kind.schemes.front() == "mysql" ? "--database temporary:mysql, or "
-                                            : "--database temporary, or ") +
-         "one with \"test\" in its name";
+    return std::unexpected("the port of --database must be a number from 1 to 65535");
+  if (is_test_database(address.name) || is_local_supabase(address, options)) return {};
+  return std::unexpected(std::format(
+      "the database {} does not look like a test database: use {}one with \"test\" in its name", address.name,
+      kind.schemes.front() == "mongodb" ? ""
+      : kind.schemes.front() == "mysql" ? "--database temporary:mysql, or "
+                                        : "--database temporary, or "));
 }
 
 std::unique_ptr<Service> make_database(const ServiceContext& context) {
@@ -154,29 +158,32 @@ DatabaseAddress database_of(const TrialOptions& options) {
   return address;
 }
 
-std::string database_setting_error(const TrialOptions& options) {
+std::expected<void, std::string> check_database_settings(const TrialOptions& options) {
   for (const auto& [name, value] : options.pairs("database-setting")) {
     if (name.empty() || !boost::is_alpha()(name.front()) ||
         !boost::all(name, boost::is_alnum() || boost::is_any_of("_-.")))
-      return "--database-setting takes NAME=VALUE without leading dashes, such as max_connections=200";
+      return std::unexpected(
+          "--database-setting takes NAME=VALUE without leading dashes, such as max_connections=200");
     const std::string plain =
         boost::erase_first_copy(boost::to_lower_copy(boost::replace_all_copy(name, "-", "_")), "loose_");
     const bool is_outside = value.starts_with('/') || value.starts_with('~') || boost::contains(value, "../");
     if (is_among(plain, kReservedSettings) || plain.ends_with("_command") ||
         (is_outside && !is_among(plain, kLibrarySettings)))
-      return "--database-setting cannot set " + name +
-             ", because Ackboard chooses the server's address and files" +
-             (name == "port" ? ". For a fixed port, add --listen database=" + value : "");
+      return std::unexpected(std::format(
+          "--database-setting cannot set {}, because Ackboard chooses the server's address and files{}", name,
+          name == "port" ? ". For a fixed port, add --listen database=" + value : ""));
   }
-  return "";
+  return {};
 }
 
-std::string database_option_error(const TrialOptions& options) {
+std::expected<void, std::string> check_database_option(const TrialOptions& options) {
   const DatabaseAddress address = database_of(options);
   const DatabaseKind* const kind = database_kind_of(address);
-  if (kind == nullptr) return unknown_database_error(options.setting("database"));
-  const std::string error = kind->url_error == nullptr ? "" : kind->url_error(address);
-  return error.empty() ? database_url_error(address, *kind, options) : error;
+  if (kind == nullptr) return std::unexpected(unknown_database_error(options.setting("database")));
+  if (kind->check_url != nullptr) {
+    if (auto checked = kind->check_url(address); !checked) return checked;
+  }
+  return check_database_url(address, *kind, options);
 }
 
 DatabaseAddress checked_database(const TrialOptions& options, Loop& loop) {
@@ -186,13 +193,15 @@ DatabaseAddress checked_database(const TrialOptions& options, Loop& loop) {
     loop.refuse(unknown_database_error(options.setting("database")));
     return address;
   }
-  if (const std::string error = kind->url_error == nullptr ? "" : kind->url_error(address); !error.empty()) {
-    loop.refuse(error);
-    return address;
+  if (kind->check_url != nullptr) {
+    if (const auto checked = kind->check_url(address); !checked) {
+      loop.refuse(checked.error());
+      return address;
+    }
   }
   address.host = resolve_allowed("the database", Url(address.text()).host, options, loop);
-  if (const std::string error = database_url_error(address, *kind, options); !error.empty())
-    loop.refuse(error);
+  if (const auto checked = check_database_url(address, *kind, options); !checked)
+    loop.refuse(checked.error());
   return address;
 }
 
@@ -223,13 +232,15 @@ Url login_url(const DatabaseAddress& address, const TrialOptions& options) {
   return url;
 }
 
-std::string sql_client_error(const TrialOptions& options) {
+std::expected<void, std::string> check_sql_client(const TrialOptions& options) {
   const std::string given = options.setting("database");
   if (given.empty())
-    return "--database postgres://..., mysql://... or temporary. For another database, give a shell command "
-           "that runs its client, such as: sqlite3 app.db \"SQL\"";
+    return std::unexpected(
+        "--database postgres://..., mysql://... or temporary. For another database, give a shell command "
+        "that runs its client, such as: sqlite3 app.db \"SQL\"");
   const DatabaseKind* const kind = database_kind_of(database_of(options));
-  return kind == nullptr ? "" : kind->missing_client();
+  if (kind == nullptr) return {};
+  return kind->check_client();
 }
 
 const ServiceKind Database::kKind{{"database", "the database", kDatabasePoints}, make_database};

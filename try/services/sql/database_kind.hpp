@@ -2,6 +2,8 @@
 // database.cpp.
 #pragma once
 
+#include <expected>
+
 #include "try/core/database_address.hpp"
 #include "try/process/environment.hpp"
 #include "try/services/request_check.hpp"
@@ -19,14 +21,15 @@ struct DatabaseKind {
   const char *user_variable, *password_variable;        // they complete a URL without a login
   // The variables that give a command's sessions the settings of the URL, such as its schema.
   Variables (*session_variables)(const DatabaseAddress& address, const Variables& given);
-  // The command-line client that is missing, with advice. Empty if it is installed.
-  std::string (*missing_client)();
+  // Fails unless the command-line client is installed. The error names the client, with advice.
+  std::expected<void, std::string> (*check_client)();
   // A shell command that runs its input as SQL. It prints a line for each row, and fails on an error.
   std::string (*client_command)(const DatabaseAddress& address);
   const char *before_statement, *before_file;  // to give the client another input
   std::unique_ptr<Service> (*make)(const ServiceContext&);
   RequestCheck (*request_check)(DatabaseRule rule);
-  std::string (*url_error)(const DatabaseAddress& address) = nullptr;  // for the product's own rules
+  // Fails if the URL violates the product's own rules.
+  std::expected<void, std::string> (*check_url)(const DatabaseAddress& address) = nullptr;
   SqlDialect dialect = SqlDialect::psql;
 
   [[nodiscard]] std::string statement_command(const DatabaseAddress& address, const std::string& sql) const;
@@ -41,9 +44,9 @@ std::span<const DatabaseKind* const> database_kinds();
 // The address of --database, with a port if it has a kind. A temporary server has a stand-in until it starts.
 DatabaseAddress database_of(const TrialOptions& options);
 
-std::string database_setting_error(const TrialOptions& options);
-// The error of checked_database(), as far as it needs no lookup of the host.
-std::string database_option_error(const TrialOptions& options);
+std::expected<void, std::string> check_database_settings(const TrialOptions& options);
+// Makes those checks of checked_database() that need no lookup of the host.
+std::expected<void, std::string> check_database_option(const TrialOptions& options);
 
 class Loop;
 // The address of --database with a numeric host. Fails the trial unless it names a test database that
@@ -56,7 +59,7 @@ std::string bypassing_parameter(const DatabaseAddress& address);
 // The URL for Ackboard's own sessions. It has the whole login, and no query string.
 Url login_url(const DatabaseAddress& address, const TrialOptions& options);
 
-// Completes "--setup is SQL, which needs ...". Empty if SQL can run.
-std::string sql_client_error(const TrialOptions& options);
+// Fails if no client can run SQL. The error completes "--setup is SQL, which needs ...".
+std::expected<void, std::string> check_sql_client(const TrialOptions& options);
 
 }  // namespace ackboard::trial

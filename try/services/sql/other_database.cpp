@@ -3,7 +3,9 @@
 #include <array>
 #include <boost/algorithm/string.hpp>
 #include <cstdlib>
+#include <expected>
 #include <filesystem>
+#include <format>
 
 #include "io/files/whole_file.hpp"
 #include "io/text/spelling.hpp"
@@ -29,8 +31,8 @@ class DatabaseGuard {
     read_script(sql, dialect_, [&](const ScriptPart& part) {
       if (!error_.empty() || part.words.empty()) return;
       const bool is_command = part.kind == ScriptPart::Kind::command;
-      const std::string deed = is_command ? switch_in(part.words) : drop_in(part.words);
-      if (!deed.empty()) error_ = "line " + std::to_string(part.line) + " of " + title + " " + deed;
+      const auto checked = is_command ? check_switch(part.words) : check_drop(part.words);
+      if (!checked) error_ = std::format("line {} of {} {}", part.line, title, checked.error());
       if (is_command && part.words.size() > 1) included.push_back(file_in(part.words, folder));
     });
     for (const std::filesystem::path& file : included) {
@@ -82,27 +84,28 @@ class DatabaseGuard {
   }
 
   // The command itself is not quoted, because it may have a password.
-  [[nodiscard]] std::string switch_in(const std::vector<std::string>& command) const {
+  [[nodiscard]] std::expected<void, std::string> check_switch(const std::vector<std::string>& command) const {
     const bool is_mysql = dialect_ == SqlDialect::mysql;
     const std::string name = name_of(command);
     if (!is_among(name, is_mysql ? R"( use \u connect \r )" : R"( \c \connect )") || stays(command))
-      return "";
-    return "leaves the trial's database " + database_ + " with " + command.front() +
-           ", and could change another one. Remove that command" +
-           (is_mysql ? ". For a dump, run mysqldump without --databases" : "");
+      return {};
+    return std::unexpected(std::format(
+        "leaves the trial's database {} with {}, and could change another one. Remove that command{}",
+        database_, command.front(), is_mysql ? ". For a dump, run mysqldump without --databases" : ""));
   }
 
-  [[nodiscard]] std::string drop_in(const std::vector<std::string>& words) const {
+  [[nodiscard]] std::expected<void, std::string> check_drop(const std::vector<std::string>& words) const {
     const auto is_at = [&](std::size_t at, const char* word) {
       return at < words.size() && boost::iequals(words[at], word);
     };
     const std::size_t noun = is_at(0, "drop") ? 1 : is_at(0, "create") && is_at(2, "replace") ? 3 : 0;
     if (is_temporary_ || noun == 0 ||
         !(is_at(noun, "database") || (dialect_ == SqlDialect::mysql && is_at(noun, "schema"))))
-      return "";
+      return {};
     const std::size_t at = noun + (is_at(noun + 1, "if") ? 3 : 1);
-    if (at >= words.size() || words[at] == database_ || is_test_database(words[at])) return "";
-    return "drops the database " + words[at] + ", which is not the trial's. Remove that statement";
+    if (at >= words.size() || words[at] == database_ || is_test_database(words[at])) return {};
+    return std::unexpected("drops the database " + words[at] +
+                           ", which is not the trial's. Remove that statement");
   }
 
   std::string database_, error_;
@@ -113,10 +116,10 @@ class DatabaseGuard {
 
 }  // namespace
 
-std::string other_database_error(const TrialOptions& options, bool is_temporary) {
+std::expected<void, std::string> check_other_databases(const TrialOptions& options, bool is_temporary) {
   const DatabaseAddress database = database_of(options);
   const DatabaseKind* const kind = database_kind_of(database);
-  if (kind == nullptr) return "";
+  if (kind == nullptr) return {};
   DatabaseGuard guard(database.name, kind->dialect, is_temporary);
   for (const EffectCommand& command : sql_options(options)) {
     if (is_plain_sql(command.script))
@@ -125,10 +128,11 @@ std::string other_database_error(const TrialOptions& options, bool is_temporary)
       if (!guard.error().empty()) break;
       const SqlFile file(path, kind->dialect);
       guard.check(file.sql, path, std::filesystem::path(path).parent_path());
-      if (!guard.error().empty() && !file.error().empty()) return file.error();
+      if (!guard.error().empty() && !file.error().empty()) return std::unexpected(file.error());
     }
   }
-  return guard.error();
+  if (guard.error().empty()) return {};
+  return std::unexpected(guard.error());
 }
 
 }  // namespace ackboard::trial

@@ -85,8 +85,8 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
     refuse_other_databases();  // the command may have written files
     return;
   }
-  if (const std::string error = database_setting_error(options_); !error.empty()) {
-    ending_ = {TrialEnd::bad_input, error, "", ""};
+  if (const auto checked = check_database_settings(options_); !checked) {
+    ending_ = {TrialEnd::bad_input, checked.error(), "", ""};
     return;
   }
   // These describe the login of another server, which only a dump may need. The temporary one has
@@ -160,13 +160,13 @@ void PreparedDatabase::use_database() {
 
 void PreparedDatabase::refuse_other_databases() {
   if (ending_.end != TrialEnd::tried) return;
-  if (const std::string error = other_database_error(options_, server_ != nullptr); !error.empty())
-    ending_ = {TrialEnd::bad_input, error, "", ""};
+  if (const auto checked = check_other_databases(options_, server_ != nullptr); !checked)
+    ending_ = {TrialEnd::bad_input, checked.error(), "", ""};
 }
 
 void PreparedDatabase::migrate() {
   Loop guards;
-  if (const std::string error = live_key_error(options_); !error.empty()) guards.refuse(error);
+  if (const auto checked = check_no_live_key(options_); !checked) guards.refuse(checked.error());
   if (!options_.setting("emulator").empty()) const AwsEmulator checked(options_, guards);
   const DatabaseAddress database =
       options_.setting("database").empty() ? DatabaseAddress("") : checked_database(options_, guards);

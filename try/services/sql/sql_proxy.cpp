@@ -1,6 +1,7 @@
 #include "try/services/sql/sql_proxy.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
 
 #include "try/core/net/address.hpp"
 #include "try/services/request_log.hpp"
@@ -54,17 +55,19 @@ void SqlProxy::inspect(const Consumer& /*consumer*/) {
   traits.sees_commits = !is_used_;
 }
 
-std::string SqlProxy::baseline_error() const {
-  if (is_used_) return "";
+std::expected<void, std::string> SqlProxy::check_baseline() const {
+  if (is_used_) return {};
   if (traits.other_servers.empty() &&
       history.fault_free().jobs.front().seen.contains(MomentKind::http_requested))
-    return "your consumer did not connect to the database through Ackboard's proxy, and none of its HTTP "
-           "requests changed a table there. Check that they succeed, that --setup creates the rows which "
-           "they update, and that their server uses the database of --database.";
-  return "your consumer did not connect to the database through Ackboard's proxy, so Ackboard cannot see "
-         "its commits. Make it read DATABASE_URL, pass the port in another variable with --env "
-         "NAME={database_port}, give its port with --listen database=PORT, or remove --database. If it "
-         "reaches the database over HTTP, add --proxy NAME=URL.";
+    return std::unexpected(
+        "your consumer did not connect to the database through Ackboard's proxy, and none of its HTTP "
+        "requests changed a table there. Check that they succeed, that --setup creates the rows which "
+        "they update, and that their server uses the database of --database.");
+  return std::unexpected(
+      "your consumer did not connect to the database through Ackboard's proxy, so Ackboard cannot see "
+      "its commits. Make it read DATABASE_URL, pass the port in another variable with --env "
+      "NAME={database_port}, give its port with --listen database=PORT, or remove --database. If it "
+      "reaches the database over HTTP, add --proxy NAME=URL.");
 }
 
 Task<> SqlProxy::serve(ConnectionPointer client) {

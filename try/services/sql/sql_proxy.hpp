@@ -3,6 +3,8 @@
 // errors.
 #pragma once
 
+#include <expected>
+
 #include "try/live/service.hpp"
 #include "try/services/sql/allowed_databases.hpp"
 #include "try/services/sql/database_kind.hpp"
@@ -66,7 +68,7 @@ class SqlProxy : public Service, protected ServiceContext {
 
   void attach(const ConsumerPointer& consumer) override;
   void inspect(const Consumer& consumer) override;
-  [[nodiscard]] std::string baseline_error() const override;
+  [[nodiscard]] std::expected<void, std::string> check_baseline() const override;
   [[nodiscard]] bool is_bypassed() const override { return !is_used_ && !traits.other_servers.empty(); }
 
  protected:

@@ -48,7 +48,7 @@ constexpr std::int64_t kReservedByte = 0x40000001, kSharedBytes = 0x40000002, kL
 void go_without_watch(const ServiceContext& context) {
   if (context.options.copy)
     context.loop.refuse("Ackboard cannot watch which files and servers your consumer uses");
-  context.traits.is_watch_refused = context.traits.is_watch_refused || !watch_obstacle().empty();
+  context.traits.is_watch_refused = context.traits.is_watch_refused || !check_call_watch();
 }
 
 // The header of a database, or of its log's index, counts the commits that changed something. The result is

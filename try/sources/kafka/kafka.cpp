@@ -3,6 +3,8 @@
 #include "try/sources/kafka/kafka.hpp"
 
 #include <algorithm>
+#include <expected>
+#include <format>
 
 #include "io/text/unit_text.hpp"
 #include "try/core/judge/checker.hpp"
@@ -63,9 +65,9 @@ class KafkaSource : public Source, private SourceContext {
  public:
   explicit KafkaSource(const SourceContext& context)
       : SourceContext(context), broker_(context), proxy_(context, broker_) {
-    for (const std::string& error : {kafka::Topics(options).error, message_option_error(options, {"key"}),
-                                     headers_option_error(options)}) {
-      if (!error.empty()) loop.refuse(error);
+    if (const kafka::Topics topics(options); !topics.error.empty()) loop.refuse(topics.error);
+    for (const auto& checked : {check_message_option(options, {"key"}), check_headers_option(options)}) {
+      if (!checked) loop.refuse(checked.error());
     }
     waiter.skipper.on_step = [this] { loop.notify(); };  // a long poll may have ended
     if (options.replicas == 1)
@@ -395,25 +397,26 @@ class KafkaSource : public Source, private SourceContext {
 
 void check_kafka_broker(const TrialOptions& options, OptionErrors& errors) {
   if (!options.setting("broker").empty() && !options.setting("kafka").empty())
-    errors.check("broker", kafka_broker_error(Url(options.setting("broker"))));
+    errors.check("broker", check_kafka_url(Url(options.setting("broker"))));
 }
 
 void check_kafka_record(const TrialOptions& options, OptionErrors& errors) {
   errors.check("topics", kafka::Topics(options).error);
-  errors.check("message", message_option_error(options, {"key"}));
-  errors.check("headers", headers_option_error(options));
+  errors.check("message", check_message_option(options, {"key"}));
+  errors.check("headers", check_headers_option(options));
 }
 
-Task<> check_kafka_topic(const TrialContext* context, std::string* refusal) {
+Task<> check_kafka_topic(const TrialContext* context, std::expected<void, std::string>* result) {
   if (context->options.setting("broker").empty()) co_return;
   const std::string topic = context->options.setting("kafka");
   kafka::Broker broker(*context);
   if (!context->loop.is_ok()) co_return;
   const std::uint64_t records = co_await broker.count_records(topic);
   if (records > 0)
-    *refusal =
-        "the topic " + topic + " is not empty: it has " + counted(records, "record") +
-        ". Remove --broker to use a temporary broker, or add --disposable if the trial may add its payments";
+    *result =
+        std::unexpected(std::format("the topic {} is not empty: it has {}. Remove --broker to use a "
+                                    "temporary broker, or add --disposable if the trial may add its payments",
+                                    topic, counted(records, "record")));
 }
 
 }  // namespace
@@ -446,6 +449,6 @@ const SourceKind Kafka::kKind{
     .server_scheme = "kafka",
     .check_options = check_kafka_broker,
     .check_message = check_kafka_record,
-    .refusal_if_occupied = refusal_by<check_kafka_topic>};
+    .check_unoccupied = run_store_check<check_kafka_topic>};
 
 }  // namespace ackboard::trial

@@ -54,8 +54,8 @@ void move_offsets(Fields& partition, std::int64_t distance) {
 
 Broker::Broker(const TrialContext& context) : TrialContext(context), url_(options.setting("broker")) {
   if (options.setting("broker").empty()) return;
-  if (const std::string error = kafka_broker_error(url_); !error.empty()) {
-    loop.refuse(error);
+  if (const auto checked = check_kafka_url(url_); !checked) {
+    loop.refuse(checked.error());
   } else {
     url_.host = resolve_allowed("the broker", url_.host, options, loop);
   }

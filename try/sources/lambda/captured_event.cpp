@@ -1,6 +1,7 @@
 #include "try/sources/lambda/captured_event.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
 
 #include "try/services/provider/events.hpp"
 #include "try/sources/lambda/trigger.hpp"
@@ -70,28 +71,29 @@ std::string ids_within_body(const std::string& ids, const Trigger& trigger) {
 }
 
 // API Gateway gets the events that --webhook would get.
-std::string expand_stripe_event(TrialOptions& options) {
-  if (trigger_of(options).retrier != Retrier::caller || sender_of(options) != nullptr) return "";
-  if (!options.setting("payload").empty() && options.setting("event").empty()) return "";
-  if (!options.setting("id").empty() && options.setting("payload").empty()) return "";
+std::expected<void, std::string> expand_stripe_event(TrialOptions& options) {
+  if (trigger_of(options).retrier != Retrier::caller || sender_of(options) != nullptr) return {};
+  if (!options.setting("payload").empty() && options.setting("event").empty()) return {};
+  if (!options.setting("id").empty() && options.setting("payload").empty()) return {};
   const Events events = events_of(options);
   options.settings["payload"] = events.usual;
   options.settings["older"] = events.older;
   options.settings["event"].clear();
-  return events.error;
+  if (events.error.empty()) return {};
+  return std::unexpected(events.error);
 }
 
 }  // namespace
 
-std::string expand_lambda_event(TrialOptions& options) {
-  if (options.setting("lambda").empty()) return "";
+std::expected<void, std::string> expand_lambda_event(TrialOptions& options) {
+  if (options.setting("lambda").empty()) return {};
   // A template without --trigger is the body of an SQS message, whatever it looks like.
   if ((options.setting("trigger") + options.setting("id")).empty() &&
       has_id_placeholder(options.setting("payload")) && sender_of(options) == nullptr)
-    return "";
+    return {};
   const SplitEvent event = split_event(options.setting("payload"), options.setting("trigger"));
   if (event.trigger == nullptr) return expand_stripe_event(options);
-  if (event.body.empty()) return "the event in --payload has no body";
+  if (event.body.empty()) return std::unexpected("the event in --payload has no body");
   const std::string name(event.trigger->name);
   options.settings["trigger"] = name;
   options.settings["payload"] = event.body;
@@ -101,7 +103,7 @@ std::string expand_lambda_event(TrialOptions& options) {
       0, "event=" + (is_template ? event.rest : with_literal_braces(event.rest)) + '\0');
   if (const SplitEvent older = split_event(options.setting("older"), name); older.trigger != nullptr)
     options.settings["older"] = older.body;
-  return "";
+  return {};
 }
 
 }  // namespace ackboard::trial

@@ -52,7 +52,7 @@ class LambdaSource : public Source, private SourceContext {
     traits.further.sends_stripe_event = events_.is_built_in;
     add_sender_notes(options, traits.notes);
     traits.further.batches = traits.further.repeats_in_batch = api_.function.batch_size > 1;
-    if (const std::string error = trigger_error(options); !error.empty()) loop.refuse(error);
+    if (const auto checked = check_trigger_options(options); !checked) loop.refuse(checked.error());
     if (!api_.function.error.empty()) loop.refuse(api_.function.error);
     if (!options.setting("emulator").empty()) aws_.emplace(context, emulator_.emplace(context));
     for (const std::filesystem::path name : {"python_runtime.py", "node_runtime.cjs"}) {
@@ -353,7 +353,7 @@ void check_function(const TrialOptions& options, OptionErrors& errors) {
 }
 
 void check_trigger(const TrialOptions& options, OptionErrors& errors) {
-  errors.check("trigger", trigger_error(options));
+  errors.check("trigger", check_trigger_options(options));
 }
 
 }  // namespace

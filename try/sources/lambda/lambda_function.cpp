@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <charconv>
+#include <expected>
 #include <filesystem>
+#include <format>
 
 #include "io/files/whole_file.hpp"
 #include "try/sources/lambda/trigger.hpp"
@@ -24,30 +26,32 @@ std::string interpreter_for(const std::string& handler) {
   return is_there(module + ".py") || is_there(module + "/__init__.py") ? "python3" : "";
 }
 
-std::string read_function_number(const std::string& name, const std::string& text, std::uint32_t most,
-                                 std::uint32_t& number) {
+std::expected<std::uint32_t, std::string> read_function_number(const std::string& name,
+                                                               const std::string& text, std::uint32_t most) {
   const char* const end = text.data() + text.size();
-  number = 0;
-  if (std::from_chars(text.data(), end, number).ptr == end && number >= 1 && number <= most) return "";
-  return "--function " + name + " must be a number from 1 to " + std::to_string(most);
+  std::uint32_t number = 0;
+  if (std::from_chars(text.data(), end, number).ptr == end && number >= 1 && number <= most) return number;
+  return std::unexpected(std::format("--function {} must be a number from 1 to {}", name, most));
 }
 
-std::string runtime_name_error(const std::string& runtime) {
+std::expected<void, std::string> check_runtime_name(const std::string& runtime) {
   constexpr std::array kPatterns{"nodejs[1-9][0-9].x", "python3.[0-9]*", "java[1-9]*",   "dotnet[1-9]*",
                                  "ruby[1-9].[0-9]*",   "provided",       "provided.al2*"};
   const auto matches = [&](const char* pattern) { return fnmatch(pattern, runtime.c_str(), 0) == 0; };
-  if (std::ranges::any_of(kPatterns, matches)) return "";
-  return "--function Runtime must be one of AWS's identifiers, such as nodejs24.x, python3.13 or "
-         "provided.al2023";
+  if (std::ranges::any_of(kPatterns, matches)) return {};
+  return std::unexpected(
+      "--function Runtime must be one of AWS's identifiers, such as nodejs24.x, python3.13 or "
+      "provided.al2023");
 }
 
 // A wrong language would silently select the wrong rules for the handler.
-std::string runtime_mismatch(const TrialOptions& options, const std::string& language) {
+std::expected<void, std::string> check_runtime_language(const TrialOptions& options,
+                                                        const std::string& language) {
   const LambdaFunction function(options);
-  if (!function.error.empty() || function.runtime.empty() || function.runtime.starts_with(language))
-    return function.error;
-  return "--function Runtime is " + function.runtime + ", but " + options.setting("lambda") + " needs a " +
-         language + " runtime";
+  if (!function.error.empty()) return std::unexpected(function.error);
+  if (function.runtime.empty() || function.runtime.starts_with(language)) return {};
+  return std::unexpected(std::format("--function Runtime is {}, but {} needs a {} runtime", function.runtime,
+                                     options.setting("lambda"), language));
 }
 
 }  // namespace
@@ -66,11 +70,15 @@ LambdaFunction::LambdaFunction(const TrialOptions& options) {
       retries = value == "0" ? 0 : value == "1" ? 1 : 2;
     } else if (name == "Runtime") {
       runtime = value;
-      error = runtime_name_error(value);
+      error = check_runtime_name(value).error_or("");
     } else if (name == "Timeout") {
-      error = read_function_number(name, value, 5'400, timeout_seconds);  // on Managed Instances
+      const auto seconds = read_function_number(name, value, 5'400);  // on Managed Instances
+      timeout_seconds = seconds.value_or(0);
+      error = seconds.error_or("");
     } else if (name == "BatchSize") {
-      error = read_function_number(name, value, 10'000, batch_size);
+      const auto size = read_function_number(name, value, 10'000);
+      batch_size = size.value_or(0);
+      error = size.error_or("");
     } else if (name == "ReportBatchItemFailures") {
       reports_failures = value == "true";
       states_reporting = true;
@@ -95,20 +103,22 @@ std::set<std::string> LambdaFunction::failures_in(const std::string& response,
   return std::ranges::includes(batch, failures) ? failures : batch;
 }
 
-std::string choose_lambda_runtime(TrialOptions& options) {
+std::expected<void, std::string> choose_lambda_runtime(TrialOptions& options) {
   const std::string handler = options.setting("lambda"), module = handler.substr(0, handler.rfind('.'));
   std::vector<std::string>& command = options.command;
   const auto is_flag = [](const std::string& word) { return word.starts_with('-'); };
   if (handler.empty() || (!command.empty() && !std::all_of(command.begin() + 1, command.end(), is_flag)))
-    return "";
+    return {};
   if (command.empty()) {
     if (module == handler || is_there(handler))
-      return "--lambda takes MODULE.HANDLER, such as app.handler for the function handler in app.py";
+      return std::unexpected(
+          "--lambda takes MODULE.HANDLER, such as app.handler for the function handler in app.py");
     command.push_back(interpreter_for(handler));
     if (command.front().empty())
-      return "there is no Python or JavaScript module " + module +
-             " in this folder. Compile TypeScript first. For another runtime, give its bootstrap command "
-             "after --";
+      return std::unexpected(
+          "there is no Python or JavaScript module " + module +
+          " in this folder. Compile TypeScript first. For another runtime, give its bootstrap command "
+          "after --");
   }
   const std::string program = std::filesystem::path(command.front()).filename();
   if (program.starts_with("python")) {
@@ -116,11 +126,11 @@ std::string choose_lambda_runtime(TrialOptions& options) {
         command.end(),
         {"-c",
          R"(import os, runpy; runpy.run_path(os.environ["LAMBDA_RUNTIME_DIR"] + "/python_runtime.py"))"});
-    return runtime_mismatch(options, "python");
+    return check_runtime_language(options, "python");
   }
-  if (program != "node") return "";
+  if (program != "node") return {};
   command.insert(command.end(), {"-e", R"(require(process.env.LAMBDA_RUNTIME_DIR + "/node_runtime.cjs"))"});
-  return runtime_mismatch(options, "nodejs");
+  return check_runtime_language(options, "nodejs");
 }
 
 }  // namespace ackboard::trial

@@ -1,6 +1,8 @@
 // The settings of a function, the command of its runtime, and the meaning of its response.
 #pragma once
 
+#include <expected>
+
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
@@ -19,7 +21,7 @@ struct LambdaFunction {
   std::string error;              // in --function
 };
 
-// Makes the command start a built-in runtime, if it is empty or only an interpreter. Returns an error.
-std::string choose_lambda_runtime(TrialOptions& options);
+// Makes the command start a built-in runtime, if it is empty or only an interpreter.
+std::expected<void, std::string> choose_lambda_runtime(TrialOptions& options);
 
 }  // namespace ackboard::trial

@@ -6,6 +6,8 @@
 #include <boost/algorithm/hex.hpp>
 #include <boost/algorithm/string.hpp>
 #include <charconv>
+#include <expected>
+#include <format>
 #include <random>
 
 #include "io/text/nearest.hpp"
@@ -185,28 +187,32 @@ const Trigger& trigger_of(const TrialOptions& options) {
   return kTriggers.front();
 }
 
-std::string trigger_error(const TrialOptions& options) {
+std::expected<void, std::string> check_trigger_options(const TrialOptions& options) {
   const Trigger& trigger = trigger_of(options);
   std::vector<std::string_view> names;
   if (const std::string name = options.setting("trigger"); !name.empty() && name != trigger.name) {
     for (const Trigger& each : kTriggers) names.push_back(each.name);
-    return "there is no trigger " + in_quotes(name) + ". The triggers are " +
-           listed({names.begin(), names.end()});
+    return std::unexpected(std::format("there is no trigger {}. The triggers are {}", in_quotes(name),
+                                       listed({names.begin(), names.end()})));
   }
   for (const EventField& field : trigger.fields) names.push_back(field.name);
   names.emplace_back("event");
-  if (std::string error = message_option_error(options, names); !error.empty()) return error;
-  if (!given_record(options, 1).is_object()) return "--message event must be a JSON object";
-  if (trigger.retrier == Retrier::caller) return EventHeaders(options).error();
+  if (auto checked = check_message_option(options, names); !checked) return checked;
+  if (!given_record(options, 1).is_object()) return std::unexpected("--message event must be a JSON object");
+  if (trigger.retrier == Retrier::caller) {
+    if (const EventHeaders headers(options); !headers.error().empty())
+      return std::unexpected(headers.error());
+    return {};
+  }
   if (has_binary_payload(options))
-    return "the payload is binary, but only API Gateway's events can carry that";
-  if (trigger.fill != fill_eventbridge) return headers_option_error(options);
-  if (!options.setting("headers").empty()) return "an EventBridge event has no --headers";
+    return std::unexpected("the payload is binary, but only API Gateway's events can carry that");
+  if (trigger.fill != fill_eventbridge) return check_headers_option(options);
+  if (!options.setting("headers").empty()) return std::unexpected("an EventBridge event has no --headers");
   for (const std::string& body : {payload_of(options, 1), fill_template(options.setting("older"), 1)}) {
     if (!body.empty() && !Fields::parse(body, nullptr, false).is_object())
-      return "the detail of an EventBridge event must be a JSON object";
+      return std::unexpected("the detail of an EventBridge event must be a JSON object");
   }
-  return "";
+  return {};
 }
 
 Fields event_for(const LambdaBatch& batch, const EventContext& context) {

@@ -1,6 +1,7 @@
 // What invokes a Lambda function: the form of its events, and who retries a failed invocation.
 #pragma once
 
+#include <expected>
 #include <span>
 
 #include "try/core/history.hpp"
@@ -52,8 +53,8 @@ struct Trigger {
 std::span<const Trigger> triggers();
 // The one that --trigger names, or else SQS.
 const Trigger& trigger_of(const TrialOptions& options);
-// What is wrong with --trigger, and with --message, --headers or the payload for that trigger.
-std::string trigger_error(const TrialOptions& options);
+// Fails if --trigger is unknown, or if --message, --headers or the payload does not fit that trigger.
+std::expected<void, std::string> check_trigger_options(const TrialOptions& options);
 Fields event_for(const LambdaBatch& batch, const EventContext& context);
 
 // The status that API Gateway sends for the function's result, which is nothing after an error.

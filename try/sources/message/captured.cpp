@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 #include <cctype>
+#include <expected>
+#include <format>
 
 #include "io/text/nearest.hpp"
 #include "io/text/percent_coding.hpp"
@@ -160,9 +162,8 @@ std::string unknown_id_error(const std::string& name, const PathValues& values) 
          (nearest.empty() ? likely_ids(values) : ". Did you mean " + in_quotes(nearest) + "?");
 }
 
-// Returns an error.
-std::string make_json_template(std::string& json, const std::vector<std::string>& named, CapturedIds& ids,
-                               bool is_older) {
+std::expected<void, std::string> make_json_template(std::string& json, const std::vector<std::string>& named,
+                                                    CapturedIds& ids, bool is_older) {
   const PathValues values = values_by_path(json);
   std::map<std::size_t, std::string, std::greater<>> short_ids;  // by offset
   for (const std::string& path : with_enclosing_ids(named, values)) {
@@ -175,7 +176,8 @@ std::string make_json_template(std::string& json, const std::vector<std::string>
       continue;
     const std::optional<std::size_t> offset = offset_of_value(json, path);
     if (!offset)
-      return "--id: cannot replace the value of " + in_quotes(path) + ", which is empty or has escapes";
+      return std::unexpected("--id: cannot replace the value of " + in_quotes(path) +
+                             ", which is empty or has escapes");
     short_ids[*offset] = id;
   }
   std::string rest;
@@ -184,7 +186,7 @@ std::string make_json_template(std::string& json, const std::vector<std::string>
     json.resize(offset);
   }
   json = ids.replaced_in(with_literal_braces(json)) + rest;
-  return "";
+  return {};
 }
 
 // The JSON texts that a message carries in Base64, as a push of Pub/Sub does, by their paths.
@@ -205,50 +207,52 @@ PathValues values_with_encoded(const std::string& json) {
   return values;
 }
 
-// Returns an error.
-std::string make_message_template(std::string& json, const std::vector<std::string>& named, CapturedIds& ids,
-                                  bool is_older) {
+std::expected<void, std::string> make_message_template(std::string& json,
+                                                       const std::vector<std::string>& named,
+                                                       CapturedIds& ids, bool is_older) {
   PathValues documents = encoded_documents(json);
-  std::string error = make_json_template(json, named, ids, is_older);
+  auto made = make_json_template(json, named, ids, is_older);
   for (auto& [path, text] : documents) {
     std::vector<std::string> inner;
     for (const std::string& each : named) {
       if (each.starts_with(path + ".")) inner.push_back(each.substr(path.size() + 1));
     }
     const std::string encoded = base64_of(text);
-    if (error.empty()) error = make_json_template(text, inner, ids, is_older);
+    if (made) made = make_json_template(text, inner, ids, is_older);
     if (!has_id_placeholder(text)) continue;
     for (const std::string& form : {encoded, boost::replace_all_copy(encoded, "/", "\\/"),
                                     boost::replace_all_copy(encoded, "=", "\\u003d")})
       boost::replace_all(json, form, std::string(kBase64Start).append(text).append(kBase64End));
   }
-  return error;
+  return made;
 }
 
-// Sets `first` to the template of the first ID, and returns an error.
-std::string expand_json_ids(TrialOptions& options, const std::vector<std::string>& names, CapturedIds& ids,
-                            std::string& first) {
+// Returns the template of the first ID.
+std::expected<std::string, std::string> expand_json_ids(TrialOptions& options,
+                                                        const std::vector<std::string>& names,
+                                                        CapturedIds& ids) {
   std::string &payload = options.settings["payload"], &older = options.settings["older"];
   const PathValues values = values_with_encoded(payload), older_values = values_with_encoded(older);
   std::vector<std::string> paths;
   for (const std::string& name : names) {
     const std::vector<std::string> found = paths_named(name, values);
-    if (found.empty()) return unknown_id_error(name, values);
+    if (found.empty()) return std::unexpected(unknown_id_error(name, values));
     if (found.size() > 1 && name.size() < kShortestUniqueId)
-      return "--id: several fields have the value " + in_quotes(name) + ". Name one of " +
-             printable(listed(found));
+      return std::unexpected(std::format("--id: several fields have the value {}. Name one of {}",
+                                         in_quotes(name), printable(listed(found))));
     paths.insert(paths.end(), found.begin(), found.end());
   }
-  first = ids.add(values.at(paths.front()));
-  if (std::string error = make_message_template(payload, paths, ids, false); !error.empty()) return error;
-  if (older.empty() || (older_values.empty() && has_id_placeholder(older))) return "";
+  std::string first = ids.add(values.at(paths.front()));
+  if (const auto made = make_message_template(payload, paths, ids, false); !made)
+    return std::unexpected(made.error());
+  if (older.empty() || (older_values.empty() && has_id_placeholder(older))) return first;
   // The older message may have been captured for another payment.
   for (const std::string& path : paths) {
     if (!older_values.contains(path)) continue;
-    if (has_id_placeholder(older_values.at(path))) return "";
+    if (has_id_placeholder(older_values.at(path))) return first;
     ids.add_alias(older_values.at(path), ids.add(values.at(path)));
   }
-  return make_message_template(older, paths, ids, true);
+  return make_message_template(older, paths, ids, true).transform([&] { return first; });
 }
 
 // Of the XML elements with one name, the outermost belongs to the document's own object.
@@ -296,7 +300,8 @@ PathValues text_values_of(const std::string& text) {
   return values;
 }
 
-std::string literal_id_error(const std::string& id, const std::string& payload, bool is_bytes) {
+std::expected<void, std::string> check_literal_id(const std::string& id, const std::string& payload,
+                                                  bool is_bytes) {
   const std::size_t shortest = is_bytes ? kIdDigits : kShortestUniqueId;
   const PathValues values = text_values_of(payload);
   const auto is_part_of_name = [&](const auto& field) {
@@ -304,34 +309,35 @@ std::string literal_id_error(const std::string& id, const std::string& payload, 
   };
   const bool is_found = boost::contains(payload, id) && std::ranges::none_of(values, is_part_of_name);
   // In broken JSON, a word without digits is the name of a field.
-  if (const std::string error = json_syntax_error(payload);
-      !error.empty() && (!is_found || id.size() < shortest || id.find_first_of(kDecimalDigits) == id.npos))
-    return "the payload " + error;
-  if (!is_found) return unknown_id_error(id, values);
-  if (id.size() >= shortest) return "";
-  return "--id: in a " + std::string(is_bytes ? "binary payload" : "payload that is not JSON") +
-         ", the ID must be text of at least " + std::to_string(shortest) + " characters";
+  if (const auto checked = check_json_syntax(payload);
+      !checked && (!is_found || id.size() < shortest || id.find_first_of(kDecimalDigits) == id.npos))
+    return std::unexpected("the payload " + checked.error());
+  if (!is_found) return std::unexpected(unknown_id_error(id, values));
+  if (id.size() >= shortest) return {};
+  return std::unexpected(std::format("--id: in a {}, the ID must be text of at least {} characters",
+                                     is_bytes ? "binary payload" : "payload that is not JSON", shortest));
 }
 
-// The ID keeps its length, because a binary format stores that length too.
-std::string expand_text_ids(TrialOptions& options, const std::vector<std::string>& names, CapturedIds& ids,
-                            std::string& first) {
+// Returns the template of the first ID. An ID keeps its length, because a binary format stores that too.
+std::expected<std::string, std::string> expand_text_ids(TrialOptions& options,
+                                                        const std::vector<std::string>& names,
+                                                        CapturedIds& ids) {
   const bool is_bytes = has_binary_payload(options);
   const PathValues values = text_values_of(options.setting("payload"));
   PathValues templates;
+  std::string first;
   for (const std::string& name : names) {
     if (values.contains(name)) {
       templates[name] = ids.add(values.at(name));
-    } else if (std::string error = literal_id_error(name, options.setting("payload"), is_bytes);
-               !error.empty()) {
-      return error;
+    } else if (const auto checked = check_literal_id(name, options.setting("payload"), is_bytes); !checked) {
+      return std::unexpected(checked.error());
     }
     const std::string its_template = values.contains(name) ? templates.at(name) : ids.add(name);
     if (first.empty()) first = its_template;
   }
   for (const char* const option : {"payload", "older"})
     options.settings[option] = text_template(options.setting(option), templates, ids, is_bytes);
-  return "";
+  return first;
 }
 
 }  // namespace
@@ -342,45 +348,46 @@ std::string with_literal_braces(std::string text) {
   return text;
 }
 
-std::string expand_captured_ids(TrialOptions& options) {
+std::expected<void, std::string> expand_captured_ids(TrialOptions& options) {
   const std::string given = std::exchange(options.settings["id"], "");
-  if (given.empty()) return "";
-  if (options.setting("payload").empty()) return "--id names the ID in your own message: add --payload @FILE";
+  if (given.empty()) return {};
+  if (options.setting("payload").empty())
+    return std::unexpected("--id names the ID in your own message: add --payload @FILE");
   std::vector<std::string> names;
   boost::split(names, given, boost::is_any_of(","));
   for (std::string& name : names) boost::trim(name);
   const bool is_json = !values_by_path(options.setting("payload")).empty();
   CapturedIds ids(!is_json);
-  std::string first;
-  if (std::string error = (is_json ? expand_json_ids : expand_text_ids)(options, names, ids, first);
-      !error.empty())
-    return error;
+  const auto first = (is_json ? expand_json_ids : expand_text_ids)(options, names, ids);
+  if (!first) return std::unexpected(first.error());
   if (!options.setting("kafka").empty() && options.setting("message").empty())
     options.add_pair("message", "key={id}");
-  options.with_placeholders = [ids, first](const std::string& text) {
+  options.with_placeholders = [ids, first = *first](const std::string& text) {
     return ids.replaced_in(boost::replace_all_copy(text, "{id}", first));
   };
   for (const char* const option : {"setup", "enqueue", "headers", "signed", "objects", "message", "webhook"})
     options.settings[option] = options.with_placeholders(options.setting(option));
-  return "";
+  return {};
 }
 
-std::string missing_id_error(const TrialOptions& options) {
+std::expected<void, std::string> check_payment_ids(const TrialOptions& options) {
   const std::string payload = options.setting("payload"), older = options.setting("older");
   for (const auto& [subject, text] : {std::pair("the payload ", payload), std::pair("--older ", older)}) {
-    if (const std::string error = json_syntax_error(text); !error.empty() && !has_id_placeholder(text))
-      return subject + error;
+    if (const auto checked = check_json_syntax(text); !checked && !has_id_placeholder(text))
+      return std::unexpected(subject + checked.error());
   }
   PathValues values = values_with_encoded(payload);
   values.merge(text_values_of(payload));
   if (!payload.empty() && !has_id_placeholder(payload))
-    return "the payload has no payment ID. Put {id}, {number} or {uuid} where the ID belongs, or " +
-           (values.empty() ? "give the ID that it contains with --id"
-                           : "name its field with --id" + likely_ids(values));
+    return std::unexpected(
+        "the payload has no payment ID. Put {id}, {number} or {uuid} where the ID belongs, or " +
+        (values.empty() ? "give the ID that it contains with --id"
+                        : "name its field with --id" + likely_ids(values)));
   if (!older.empty() && !has_id_placeholder(older))
-    return "--older has no payment ID: put {id}, {number} or {uuid} where the ID belongs, or name its field "
-           "with --id";
-  return "";
+    return std::unexpected(
+        "--older has no payment ID: put {id}, {number} or {uuid} where the ID belongs, or name its field "
+        "with --id");
+  return {};
 }
 
 }  // namespace ackboard::trial

@@ -1,6 +1,8 @@
 #include "try/sources/message/payload_format.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
+#include <format>
 
 #include "io/document/document.hpp"
 #include "io/text/percent_coding.hpp"
@@ -93,7 +95,7 @@ std::vector<TextField> text_fields_of(const std::string& text) {
   return format == PayloadFormat::form ? form_fields(text) : xml_fields(text);
 }
 
-std::string json_syntax_error(const std::string& text) {
+std::expected<void, std::string> check_json_syntax(const std::string& text) {
   // Each placeholder keeps its length, so that the columns are those of the file.
   const std::string bytes =
       fill_template(with_literal_braces(boost::replace_all_copy(text, "{number}", "11111111")), 1);
@@ -102,18 +104,20 @@ std::string json_syntax_error(const std::string& text) {
                           (bytes.starts_with("{\n") || bytes.find_first_of("\"'") != bytes.npos);
   if (!has_object || is_binary(boost::erase_all_copy(bytes, "\x1B")) ||
       payload_format(text) != PayloadFormat::other || Fields::accept(bytes))
-    return "";
+    return {};
   const ParsedDocument document = parse_value(bytes);
   Problem problem = document.problems.empty() ? strict_json_problem(bytes) : document.problems.back();
   if (boost::contains(bytes, "\x1B[")) problem.message += " Capture it without a terminal's color codes.";
-  return "is not valid JSON: " + ackboard::place_text(problem.place) + ": " + problem.message;
+  return std::unexpected(
+      std::format("is not valid JSON: {}: {}", ackboard::place_text(problem.place), problem.message));
 }
 
 std::vector<std::string> payload_warnings(const TrialOptions& options) {
   std::vector<std::string> warnings;
   for (const std::string option : {"payload", "older"}) {
-    const std::string text = options.setting(option), error = json_syntax_error(text);
-    if (!error.empty() && has_id_placeholder(text)) warnings.push_back(("--" + option + " ").append(error));
+    const std::string text = options.setting(option);
+    if (const auto checked = check_json_syntax(text); !checked && has_id_placeholder(text))
+      warnings.push_back(std::format("--{} {}", option, checked.error()));
   }
   return warnings;
 }

@@ -1,6 +1,8 @@
 // Tells the format of a payload from its text, and finds the fields of those that are not JSON.
 #pragma once
 
+#include <expected>
+
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
@@ -18,8 +20,9 @@ struct TextField {
 // The fields of a form, or the attributes and the elements with text of an XML document.
 std::vector<TextField> text_fields_of(const std::string& text);
 
-// "is not valid JSON: line 3, column 1: ...", if the template has an object's member and yet is no JSON.
-std::string json_syntax_error(const std::string& text);
+// Fails if the template has an object's member and yet is no JSON. The error is a phrase such as
+// "is not valid JSON: line 3, column 1: ...".
+std::expected<void, std::string> check_json_syntax(const std::string& text);
 // A payload with placeholders is sent whatever its syntax, because the consumer may expect just that.
 std::vector<std::string> payload_warnings(const TrialOptions& options);
 

@@ -1,6 +1,7 @@
 #include "try/sources/message/sequence.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <expected>
 
 #include "io/files/whole_file.hpp"
 #include "io/text/nearest.hpp"
@@ -44,61 +45,68 @@ std::string template_text(const Fields& value) {
   return boost::replace_all_copy(plain_text(value), std::to_string(kSampleJob), "{number}");
 }
 
-std::string listed_member_error(const std::string& name, const Fields& value, const TrialOptions& options) {
+std::expected<void, std::string> check_listed_member(const std::string& name, const Fields& value,
+                                                     const TrialOptions& options) {
   const std::string text = plain_text(value);
-  if (name == "body")
-    return value.is_string() || value.is_structured() ? "" : "the body must be JSON, a text or @FILE";
-  if (name == "optional") return value.is_boolean() ? "" : "\"optional\" must be true or false";
+  if (name == "body") {
+    if (value.is_string() || value.is_structured()) return {};
+    return std::unexpected("the body must be JSON, a text or @FILE");
+  }
+  if (name == "optional") {
+    if (value.is_boolean()) return {};
+    return std::unexpected("\"optional\" must be true or false");
+  }
   if (name == "headers") {
     if (!(options.setting("sqs") + options.setting("enqueue")).empty() ||
         options.setting("trigger") == "eventbridge")
-      return "this source sends no headers";
-    return value.is_object() ? "" : "the headers must be an object of names and values";
+      return std::unexpected("this source sends no headers");
+    if (value.is_object()) return {};
+    return std::unexpected("the headers must be an object of names and values");
   }
   if (name == "event") {
     const std::vector<std::string> types = stripe_event_types();
-    return std::ranges::count(types, text) > 0 ? ""
-                                               : "there is no built-in event " + in_quotes(text) +
-                                                     choice_advice(text, {types.begin(), types.end()});
+    if (std::ranges::count(types, text) > 0) return {};
+    return std::unexpected("there is no built-in event " + in_quotes(text) +
+                           choice_advice(text, {types.begin(), types.end()}));
   }
   if (name != "path" && name != "method")
-    return "there is no member " + in_quotes(name) +
-           choice_advice(name, {"body", "event", "headers", "path", "method", "optional"});
-  if (!sends_requests(options)) return "only an HTTP request has a " + name;
-  if (name == "method")
-    return !text.empty() && boost::all(text, boost::is_upper()) ? ""
-                                                                : "the method must be a word such as GET";
+    return std::unexpected("there is no member " + in_quotes(name) +
+                           choice_advice(name, {"body", "event", "headers", "path", "method", "optional"}));
+  if (!sends_requests(options)) return std::unexpected("only an HTTP request has a " + name);
+  if (name == "method") {
+    if (!text.empty() && boost::all(text, boost::is_upper())) return {};
+    return std::unexpected("the method must be a word such as GET");
+  }
   if (options.setting("webhook").empty() && boost::contains(text, "?"))
-    return "with --lambda, a path cannot have a query";
-  return text.starts_with('/') && boost::all(text, boost::is_graph())
-             ? ""
-             : "the path must start with / and have no spaces";
+    return std::unexpected("with --lambda, a path cannot have a query");
+  if (text.starts_with('/') && boost::all(text, boost::is_graph())) return {};
+  return std::unexpected("the path must start with / and have no spaces");
 }
 
-std::string read_listed_body(const Fields& given, std::string& body) {
-  body = template_text(given);
-  if (!body.starts_with('@')) return "";
+std::expected<std::string, std::string> read_listed_body(const Fields& given) {
+  std::string body = template_text(given);
+  if (!body.starts_with('@')) return body;
   const std::string file = body.substr(1);
   const std::optional<std::string> bytes = read_whole_file(file);
-  if (!bytes) return "cannot read " + file;
+  if (!bytes) return std::unexpected("cannot read " + file);
   try {
     check_limit(file, bytes->size(), limits::kJsonOption);
     check_json_limits(file, *bytes);
   } catch (const LimitExceeded& excess) {
-    return excess.what();
+    return std::unexpected(excess.what());
   }
-  body = payload_of_file(*bytes);
-  return "";
+  return payload_of_file(*bytes);
 }
 
 // A message gets all its headers and its path, because those of the usual message may still change.
-std::string read_listed_message(Fields message, Form form, TrialOptions& options) {
-  if (!message.is_object()) return R"(expected an object, such as {"body": {"order": "{id}"}})";
+std::expected<void, std::string> read_listed_message(Fields message, Form form, TrialOptions& options) {
+  if (!message.is_object())
+    return std::unexpected(R"(expected an object, such as {"body": {"order": "{id}"}})");
   for (const auto& member : message.items()) {
-    if (std::string error = listed_member_error(member.key(), member.value(), options); !error.empty())
-      return error;
+    if (auto checked = check_listed_member(member.key(), member.value(), options); !checked) return checked;
   }
-  if (message.contains("body") && message.contains("event")) return "give a body or an event, not both";
+  if (message.contains("body") && message.contains("event"))
+    return std::unexpected("give a body or an event, not both");
   MessageSettings& settings = options.sequence[form];
   Fields headers = with_sample_number(options.setting("headers"));
   if (!headers.is_object()) headers = Fields();
@@ -116,7 +124,10 @@ std::string read_listed_message(Fields message, Form form, TrialOptions& options
   if (message.contains("event"))
     settings["payload"] = listed_event(
         stripe_event(text_at(message, "event"), object_changes(options, kSampleJob), kSampleJob), form);
-  return message.contains("body") ? read_listed_body(message.at("body"), settings["payload"]) : "";
+  if (!message.contains("body")) return {};
+  return read_listed_body(message.at("body")).transform([&](std::string body) {
+    settings["payload"] = std::move(body);
+  });
 }
 
 void set_usual_path(TrialOptions& options, const std::string& path) {
@@ -189,12 +200,13 @@ std::optional<Form> first_required_message(const TrialOptions& options) {
   return std::nullopt;
 }
 
-std::string build_shopify_order(TrialOptions& options) {
+std::expected<void, std::string> build_shopify_order(TrialOptions& options) {
   const std::string topic = options.setting("shopify");
   Fields order = with_sample_number(options.setting("payload"));
   if (!topic.starts_with("orders/") || topic == "orders/create" || !order.is_object())
-    return "--sequence shopify-order needs the topic that follows orders/create, such as --shopify "
-           "orders/cancelled";
+    return std::unexpected(
+        "--sequence shopify-order needs the topic that follows orders/create, such as --shopify "
+        "orders/cancelled");
   Fields created = order;
   for (const char* const name :
        {"cancelled_at", "cancel_reason", "closed_at", "fulfillment_status", "fulfillments", "refunds"}) {
@@ -209,16 +221,17 @@ std::string build_shopify_order(TrialOptions& options) {
   }
   options.sequence[Form::listed_1] = {{"shopify", "orders/create"}, {"payload", as_template(created)}};
   options.sequence[Form::listed_2] = {{"payload", as_template(order)}};
-  return "";
+  return {};
 }
 
 // The refunds are round tenths of the charge, so that a share of each needs no rounding.
-std::string build_stripe_refunds(TrialOptions& options) {
+std::expected<void, std::string> build_stripe_refunds(TrialOptions& options) {
   Fields event = Fields::parse(fill_template(events_of(options).usual, kSampleJob), nullptr, false);
   const Fields amount = field_along(event, "data.object.amount");
   if (text_at(event, "type") != "charge.refunded" || !amount.is_number_integer() || amount < 10 ||
       !field_along(event, "data.object.amount_refunded").is_number())
-    return "--sequence stripe-refunds needs --event charge.refunded, or such an event in --payload";
+    return std::unexpected(
+        "--sequence stripe-refunds needs --event charge.refunded, or such an event in --payload");
   const std::int64_t tenth = (amount.get<std::int64_t>() + 1) / 10;
   event["data"]["object"].erase("refunds");
   for (const auto& [form, before, after] :
@@ -227,39 +240,39 @@ std::string build_stripe_refunds(TrialOptions& options) {
     event["data"]["previous_attributes"] = {{"amount_refunded", before * tenth}};
     options.sequence[form]["payload"] = listed_event(event, form);
   }
-  return "";
+  return {};
 }
 
 }  // namespace
 
-std::string read_sequence(TrialOptions& options) {
+std::expected<void, std::string> read_sequence(TrialOptions& options) {
   const std::string given = options.setting("sequence");
   if (!given.empty() && source_has(options, SourceProperty::finds_due_work))
-    return "--sequence does not apply to --cron";
+    return std::unexpected("--sequence does not apply to --cron");
   if (given == kStripeRefunds && sends_default_event(options)) options.settings["event"] = "charge.refunded";
-  if (given.empty() || given == kShopifyOrder || given == kStripeRefunds) return "";
+  if (given.empty() || given == kShopifyOrder || given == kStripeRefunds) return {};
   if (given.find_first_of("[{") == given.npos)
-    return "there is no built-in sequence " + in_quotes(given) +
-           choice_advice(given, {kShopifyOrder, kStripeRefunds, "a JSON list"});
+    return std::unexpected("there is no built-in sequence " + in_quotes(given) +
+                           choice_advice(given, {kShopifyOrder, kStripeRefunds, "a JSON list"}));
   const Fields list = with_sample_number(given);
-  if (const std::string error = json_syntax_error(given); list.is_discarded() && !error.empty())
-    return "--sequence " + error;
+  if (const auto checked = check_json_syntax(given); list.is_discarded() && !checked)
+    return std::unexpected("--sequence " + checked.error());
   if (!list.is_array() || list.size() < 2 || list.size() > kLongestSequence)
-    return "--sequence must be a JSON list of 2 to " + std::to_string(kLongestSequence) +
-           R"( messages, such as [{"body": {"order": "{id}"}}, {"path": "/cancel/{id}"}])";
+    return std::unexpected("--sequence must be a JSON list of 2 to " + std::to_string(kLongestSequence) +
+                           R"( messages, such as [{"body": {"order": "{id}"}}, {"path": "/cancel/{id}"}])");
   for (std::size_t number = 0; const Fields& message : list) {
     const Form form = listed_form(++number);
-    if (const std::string error = read_listed_message(message, form, options); !error.empty())
-      return listed_error(form, error);
+    if (const auto read = read_listed_message(message, form, options); !read)
+      return std::unexpected(listed_error(form, read.error()));
   }
   if (std::ranges::all_of(options.sequence,
                           [](const auto& each) { return each.second.contains("optional"); }))
-    return "--sequence needs a message that is not optional";
+    return std::unexpected("--sequence needs a message that is not optional");
   choose_usual_message(list, options);
-  return "";
+  return {};
 }
 
-std::string complete_sequence(TrialOptions& options) {
+std::expected<void, std::string> complete_sequence(TrialOptions& options) {
   if (options.setting("sequence") == kShopifyOrder) return build_shopify_order(options);
   if (options.setting("sequence") == kStripeRefunds) return build_stripe_refunds(options);
   for (auto& [form, settings] : options.sequence) {
@@ -270,12 +283,13 @@ std::string complete_sequence(TrialOptions& options) {
     }
     settings["message"].insert(0, options.setting("message"));
     if (!names_payment)
-      return listed_error(form, "it has no payment ID. Put {id}, {number} or {uuid} in its body or path");
+      return std::unexpected(
+          listed_error(form, "it has no payment ID. Put {id}, {number} or {uuid} in its body or path"));
     const std::string error = sends_requests(options) ? EventHeaders(options_for(options, form)).error() : "";
-    if (!error.empty()) return listed_error(form, error);
+    if (!error.empty()) return std::unexpected(listed_error(form, error));
   }
   align_built_in_events(options);
-  return "";
+  return {};
 }
 
 std::map<Form, std::string> optional_messages(const TrialOptions& options) {

@@ -2,14 +2,16 @@
 // empty one.
 #pragma once
 
+#include <expected>
+
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
 
 // Reads a list of messages. If no option chooses the usual message, the first listed one becomes it.
-std::string read_sequence(TrialOptions& options);
+std::expected<void, std::string> read_sequence(TrialOptions& options);
 // Call this once the usual message is a template. It builds a built-in sequence, or checks the listed one.
-std::string complete_sequence(TrialOptions& options);
+std::expected<void, std::string> complete_sequence(TrialOptions& options);
 
 // For Traits::optional_messages.
 std::map<Form, std::string> optional_messages(const TrialOptions& options);

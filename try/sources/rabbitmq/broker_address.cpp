@@ -1,6 +1,7 @@
 #include "try/sources/rabbitmq/broker_address.hpp"
 
 #include <cstdlib>
+#include <expected>
 
 #include "io/text/percent_coding.hpp"
 #include "try/core/url.hpp"
@@ -29,11 +30,12 @@ std::string url_through(const BrokerAddress& broker, std::uint16_t port) {
          "@127.0.0.1:" + std::to_string(port) + "/" + percent_encoded(broker.virtual_host) + broker.query;
 }
 
-std::string broker_address_error(std::string_view url) {
-  if (read_broker_address(url)) return "";
-  return url.starts_with("amqps://")
-             ? "Ackboard cannot proxy TLS: use amqp:// and the broker's unencrypted port, usually 5672"
-             : "the broker URL must have the form amqp://USER:PASSWORD@127.0.0.1:PORT/VIRTUAL-HOST";
+std::expected<void, std::string> check_broker_address(std::string_view url) {
+  if (read_broker_address(url)) return {};
+  return std::unexpected(
+      url.starts_with("amqps://")
+          ? "Ackboard cannot proxy TLS: use amqp:// and the broker's unencrypted port, usually 5672"
+          : "the broker URL must have the form amqp://USER:PASSWORD@127.0.0.1:PORT/VIRTUAL-HOST");
 }
 
 }  // namespace ackboard::trial

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,7 +17,7 @@ struct BrokerAddress {
 
 // amqp://user:password@host:port/virtual-host; nothing if it is none.
 std::optional<BrokerAddress> read_broker_address(std::string_view text);
-std::string broker_address_error(std::string_view url);  // empty if it can be read
+std::expected<void, std::string> check_broker_address(std::string_view url);
 // The same broker at another port of this machine.
 std::string url_through(const BrokerAddress& broker, std::uint16_t port);
 

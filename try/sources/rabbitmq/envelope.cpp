@@ -3,6 +3,8 @@
 #include <bit>
 #include <boost/algorithm/string.hpp>
 #include <charconv>
+#include <expected>
+#include <format>
 
 #include "try/sources/message/body.hpp"
 #include "try/sources/message/properties.hpp"
@@ -83,25 +85,25 @@ std::string property_value(const TrialOptions& options, std::string_view name, J
 
 }  // namespace
 
-std::string envelope_error(const TrialOptions& options) {
+std::expected<void, std::string> check_envelope_options(const TrialOptions& options) {
   constexpr JobId kSample = 987'654'321;
   std::vector<std::string_view> names{"exchange", "routing_key"};
   for (const BasicProperty& property : kBasicProperties) {
     names.push_back(property.name);
     const std::string value = property_value(options, property.name, kSample, Form::usual);
     if (property.number_bytes > 0 && !value.empty() && !number_of(value, property.number_bytes))
-      return "--message " + std::string(property.name) + " must be a number" +
-             (property.number_bytes == 1 ? " from 0 to 255" : "");
+      return std::unexpected(std::format("--message {} must be a number{}", property.name,
+                                         property.number_bytes == 1 ? " from 0 to 255" : ""));
   }
-  if (std::string error = message_option_error(options, names); !error.empty()) return error;
+  if (auto checked = check_message_option(options, names); !checked) return checked;
   for (const std::string_view name : names) {
     if (property_value(options, name, kSample, Form::older).size() > kLongestShortText)
-      return "--message " + std::string(name) + " is longer than AMQP's limit of 255 bytes";
+      return std::unexpected("--message " + std::string(name) + " is longer than AMQP's limit of 255 bytes");
   }
   const OutgoingMessage message = message_for(options, kSample, Form::usual, "");
   if (message.exchange.empty() && message.routing_key != options.setting("queue"))
-    return "--message routing_key needs an exchange: add --message exchange=NAME";
-  return headers_option_error(options);
+    return std::unexpected("--message routing_key needs an exchange: add --message exchange=NAME");
+  return check_headers_option(options);
 }
 
 OutgoingMessage message_for(const TrialOptions& options, JobId job, Form form, std::string body) {

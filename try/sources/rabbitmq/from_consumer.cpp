@@ -1,4 +1,6 @@
 // The proxy's handling of the consumer's frames: subscriptions, publishes, acknowledgments and transactions.
+#include <tuple>
+
 #include "try/core/guess/messages.hpp"
 #include "try/sources/rabbitmq/amqp_link.hpp"
 #include "try/sources/rabbitmq/proxy.hpp"
@@ -103,7 +105,7 @@ Task<> AmqpProxy::read_consumer(AmqpLinkPointer link) {
                             : (bits & kExclusiveBit) != 0 ? "exclusive"
                                                           : "";
       // Counting now leaves out the messages that the consumer itself will publish.
-      if (!queue.empty() && (bits & kExclusiveBit) == 0) co_await queue_.refusal_of(queue);
+      if (!queue.empty() && (bits & kExclusiveBit) == 0) std::ignore = co_await queue_.check_was_empty(queue);
       if (is_passive && queue == queue_.name)
         co_await queue_.expect(link->connection->consumer, link->first_passive_declaration);
       if (!is_passive && !queue.empty())

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <expected>
 #include <filesystem>
 #include <fstream>
 #include <stdexcept>
@@ -82,15 +83,16 @@ Launch broker_launch(const std::string& server, const std::string& folder, std::
   return without_inherited_settings(what);
 }
 
-// One attempt, in a loop of its own.
-std::string why_unreachable(const BrokerAddress& address) {
+// Fails if one attempt to connect to the broker fails. The attempt has its own event loop.
+std::expected<void, std::string> check_reachable(const BrokerAddress& address) {
   asio::io_context loop;
   AmqpClient client(loop);
   bool is_there = false;
   const auto connect = [&]() -> Task<> { is_there = co_await client.connect(address); };
   asio::co_spawn(loop, connect, asio::detached);
   loop.run();
-  return is_there ? "" : client.trouble();
+  if (is_there || client.trouble().empty()) return {};
+  return std::unexpected(client.trouble());
 }
 
 }  // namespace
@@ -122,12 +124,13 @@ OwnBroker::OwnBroker(const std::function<bool()>& interrupted) {
   close(broker.output);
   if (!trouble_.empty()) return;
   const auto end = LoopClock::now() + kMost;
-  std::string why = "it was interrupted";
-  while (!why.empty() && LoopClock::now() < end && !interrupted() && !has_exited()) {
+  std::expected<void, std::string> reached = std::unexpected("it was interrupted");
+  while (!reached && LoopClock::now() < end && !interrupted() && !has_exited()) {
     std::this_thread::sleep_for(100ms);
-    why = why_unreachable(address_);
+    reached = check_reachable(address_);
   }
-  if (!why.empty()) trouble_ = "the temporary RabbitMQ did not start: " + (has_exited() ? "it exited" : why);
+  if (!reached)
+    trouble_ = "the temporary RabbitMQ did not start: " + (has_exited() ? "it exited" : reached.error());
 }
 
 bool OwnBroker::has_exited() const { return std::ranges::any_of(groups_, has_server_exited); }

@@ -2,6 +2,7 @@
 #include "try/sources/rabbitmq/rabbitmq.hpp"
 
 #include <algorithm>
+#include <expected>
 
 #include "try/core/judge/checker.hpp"
 #include "try/live/option_values.hpp"
@@ -331,20 +332,20 @@ class RabbitMqSource : public Source, private SourceContext {
 
 void check_rabbitmq_broker(const TrialOptions& options, OptionErrors& errors) {
   if (!options.setting("broker").empty() && !options.setting("queue").empty())
-    errors.check("broker", broker_address_error(options.setting("broker")));
+    errors.check("broker", check_broker_address(options.setting("broker")));
 }
 
 void check_envelope(const TrialOptions& options, OptionErrors& errors) {
-  errors.check("message", envelope_error(options));
+  errors.check("message", check_envelope_options(options));
 }
 
-Task<> check_rabbitmq_queue(const TrialContext* context, std::string* refusal) {
+Task<> check_rabbitmq_queue(const TrialContext* context, std::expected<void, std::string>* result) {
   if (context->options.setting("broker").empty()) co_return;
   TestQueue queue(*context);
-  if (context->loop.is_ok()) *refusal = co_await queue.refusal_of(queue.name);
-  if (refusal->empty()) co_return;
+  if (context->loop.is_ok()) *result = co_await queue.check_was_empty(queue.name);
+  if (*result) co_return;
   co_await queue.open();  // the messages may be those of another trial
-  if (!context->loop.is_ok()) *refusal = context->loop.ending().trouble;
+  if (!context->loop.is_ok()) *result = std::unexpected(context->loop.ending().trouble);
 }
 
 }  // namespace
@@ -368,6 +369,6 @@ const SourceKind RabbitMq::kKind{
     .server_scheme = "amqp",
     .check_options = check_rabbitmq_broker,
     .check_message = check_envelope,
-    .refusal_if_occupied = refusal_by<check_rabbitmq_queue>};
+    .check_unoccupied = run_store_check<check_rabbitmq_queue>};
 
 }  // namespace ackboard::trial

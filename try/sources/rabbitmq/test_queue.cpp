@@ -1,5 +1,7 @@
 #include "try/sources/rabbitmq/test_queue.hpp"
 
+#include <expected>
+
 #include "io/text/unit_text.hpp"
 #include "try/core/net/address.hpp"
 #include "try/sources/rabbitmq/envelope.hpp"
@@ -10,7 +12,7 @@ TestQueue::TestQueue(const TrialContext& context)
     : TrialContext(context), name(options.setting("queue")), client(loop.io()) {
   const std::string url = options.setting("broker");
   const std::optional<BrokerAddress> address = read_broker_address(url);
-  if (const std::string error = envelope_error(options); !error.empty()) loop.refuse(error);
+  if (const auto checked = check_envelope_options(options); !checked) loop.refuse(checked.error());
   if (options.replicas == 1) {
     loop.refuse(
         "--replicas 1 applies only to webhooks: a broker can redeliver a message to a new process while "
@@ -20,7 +22,7 @@ TestQueue::TestQueue(const TrialContext& context)
     broker.host = resolve_allowed("the broker", address->host, options, loop);
     traits.shared_queue = name;
   } else if (!url.empty()) {
-    loop.refuse(broker_address_error(url));
+    loop.refuse(check_broker_address(url).error());
   }
 }
 
@@ -40,25 +42,27 @@ std::string filled_queue_error(const std::string& queue, std::uint64_t messages)
 }  // namespace
 
 // Several connections of the consumer can ask at once, so each question has its own client.
-Task<std::string> TestQueue::refusal_of(std::string queue) {
-  if (options.setting("broker").empty() || options.has_disposable_stores()) co_return std::string();
+Task<std::expected<void, std::string>> TestQueue::check_was_empty(std::string queue) {
+  if (options.setting("broker").empty() || options.has_disposable_stores())
+    co_return std::expected<void, std::string>();
   const std::string store = "--queue " + queue;
   auto& refusals = options.before->refusals;
   if (!refusals.contains(store)) {
     AmqpClient own(loop.io());
     const bool is_connected = co_await own.connect(broker);
-    if (!is_connected) co_return std::string();
+    if (!is_connected) co_return std::expected<void, std::string>();
     const std::optional<QueueCounts> state = co_await own.look_at(queue);
-    refusals.try_emplace(store,
-                         state && state->messages > 0 ? filled_queue_error(queue, state->messages) : "");
+    std::expected<void, std::string> checked;
+    if (state && state->messages > 0) checked = std::unexpected(filled_queue_error(queue, state->messages));
+    refusals.try_emplace(store, std::move(checked));
   }
   co_return refusals.at(store);
 }
 
 Task<bool> TestQueue::may_take_from(std::string queue) {
-  const std::string refusal = co_await refusal_of(queue);
-  if (refusal.empty()) co_return true;
-  loop.refuse(refusal);
+  const auto checked = co_await check_was_empty(queue);
+  if (checked) co_return true;
+  loop.refuse(checked.error());
   co_return false;
 }
 

@@ -1,6 +1,8 @@
 // The queue of a trial on its broker. Ackboard uses it only if nobody else does, and leaves it empty.
 #pragma once
 
+#include <expected>
+
 #include "try/live/source.hpp"
 #include "try/sources/rabbitmq/amqp_client.hpp"
 #include "try/sources/rabbitmq/own_broker.hpp"
@@ -13,8 +15,8 @@ class TestQueue : private TrialContext {
 
   // Starts a broker if the user named none, connects to it, and locks out other trials.
   Task<> open();
-  // The error that refuses any queue of the user's broker, if it had messages when the trial first met it.
-  Task<std::string> refusal_of(std::string queue);
+  // Fails if this queue of the user's broker had messages when the trial first met it.
+  Task<std::expected<void, std::string>> check_was_empty(std::string queue);
   // Fails the trial and returns false if the consumer must not read, purge or delete that queue.
   Task<bool> may_take_from(std::string queue);
   // Runs when a consumer subscribes. Returns false if the queue has another consumer, or messages that are

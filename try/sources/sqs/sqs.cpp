@@ -3,6 +3,7 @@
 #include "try/sources/sqs/sqs.hpp"
 
 #include <algorithm>
+#include <expected>
 
 #include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
@@ -203,10 +204,10 @@ class SqsSource : public Source, private SourceContext {
 };
 
 void check_sqs_name(const TrialOptions& options, OptionErrors& errors) {
-  errors.check("sqs", sqs_name_error(options));
+  errors.check("sqs", check_sqs_option(options));
 }
 
-Task<> check_sqs_queue(const TrialContext* context, std::string* refusal) {
+Task<> check_sqs_queue(const TrialContext* context, std::expected<void, std::string>* result) {
   const std::string name = context->options.setting("sqs"), region = aws_region(context->options);
   AwsEmulator emulator(context->options, context->loop);
   if (!context->loop.is_ok()) co_return;
@@ -215,7 +216,7 @@ Task<> check_sqs_queue(const TrialContext* context, std::string* refusal) {
   const AwsResponse queue =
       co_await emulator.forward(sqs_request("GetQueueUrl", parameters, emulator.port(), region));
   const std::string url = queue ? text_at(Fields::parse(queue->body, nullptr, false), "QueueUrl") : "";
-  if (!url.empty()) *refusal = co_await emulator.refusal_of_queue(url, region);
+  if (!url.empty()) *result = co_await emulator.check_queue_was_empty(url, region);
 }
 
 }  // namespace
@@ -239,6 +240,6 @@ const SourceKind Sqs::kKind{
     .server_option = "emulator",
     .obstacle_to_copies = "the copies would share the queues of the SQS emulator",
     .check_options = check_sqs_name,
-    .refusal_if_occupied = refusal_by<check_sqs_queue>};
+    .check_unoccupied = run_store_check<check_sqs_queue>};
 
 }  // namespace ackboard::trial

@@ -1,6 +1,7 @@
 #include "try/sources/sqs/sqs_queue.hpp"
 
 #include <algorithm>
+#include <expected>
 
 #include "try/live/option_values.hpp"
 #include "try/services/aws/sqs_requests.hpp"
@@ -18,7 +19,7 @@ Fields one_field(const char* name, Fields value) { return Fields::object({{name,
 // With --lambda there is no test queue, so the name is one that no queue can have.
 std::string SqsQueue::checked_name() {
   const std::string given = options.setting("sqs");
-  if (const std::string error = sqs_name_error(options); !error.empty()) loop.refuse(error);
+  if (const auto checked = check_sqs_option(options); !checked) loop.refuse(checked.error());
   return given.empty() ? " " : given;
 }
 
@@ -49,13 +50,14 @@ Task<> SqsQueue::check_attributes(bool must_be_empty) {
   const Fields parameters = one_field("AttributeNames", Fields::array({"All"}));
   const Fields response = co_await call("GetQueueAttributes", parameters);
   const Fields& attributes = field_at(response, "Attributes");
-  const std::string refusal = must_be_empty ? sqs_refusal(name, response) : "";
-  if (!refusal.empty() && !options.has_disposable_stores()) loop.refuse(refusal);
+  const auto checked =
+      must_be_empty ? check_sqs_queue_is_empty(name, response) : std::expected<void, std::string>();
+  if (!checked && !options.has_disposable_stores()) loop.refuse(checked.error());
   if (!text_at(attributes, "RedrivePolicy").empty())
     loop.refuse("the queue " + name +
                 " has a redrive policy. Ackboard redelivers without waiting for the visibility timeout, so "
                 "payments would reach the dead-letter queue too early: use a queue without one");
-  if (refusal.empty() || !loop.is_ok()) co_return;
+  if (checked || !loop.is_ok()) co_return;
   const Fields purged = co_await call("PurgeQueue", Fields::object());
   if (purged.is_null()) loop.refuse("the emulator cannot purge the queue " + name + ": " + last_error_);
 }

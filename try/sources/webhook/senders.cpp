@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
+#include <expected>
+#include <format>
 
 #include "try/services/provider/fields.hpp"
 #include "try/sources/message/body.hpp"
@@ -131,17 +133,17 @@ constexpr std::array kNamedSenders{
  "X-Shopify-Triggered-At": "{created_at}"})",
                 kShopifyEvents, kShopifyVariables}};
 
-std::string sender_option_error(const NamedSender& sender, const TrialOptions& options) {
+std::expected<void, std::string> check_sender_option(const NamedSender& sender, const TrialOptions& options) {
   const std::string flag = "--" + std::string(sender.option), name = options.setting(sender.option);
   const auto is_given = [&](const NamedSender& each) { return !options.setting(each.option).empty(); };
   if (std::ranges::count_if(kNamedSenders, is_given) > 1 || !options.setting("event").empty())
-    return "--event, --github and --shopify each choose the sender: give one of them";
+    return std::unexpected("--event, --github and --shopify each choose the sender: give one of them");
   if (options.setting("webhook").empty() && !options.setting("trigger").ends_with("-api"))
-    return flag + " needs the path of your endpoint: add --webhook /PATH";
+    return std::unexpected(flag + " needs the path of your endpoint: add --webhook /PATH");
   if (!boost::all(name, boost::is_lower() || boost::is_digit() || boost::is_any_of("_./")) ||
       name.front() == '/')
-    return flag + " takes the name of an event, such as " + std::string(sender.example);
-  return "";
+    return std::unexpected(flag + " takes the name of an event, such as " + std::string(sender.example));
+  return {};
 }
 
 }  // namespace
@@ -171,10 +173,10 @@ void add_sender_notes(const TrialOptions& options, std::set<std::string>& notes)
         "until you request a redelivery.");
 }
 
-std::string expand_sender(TrialOptions& options) {
+std::expected<void, std::string> expand_sender(TrialOptions& options) {
   const NamedSender* const sender = sender_of(options);
-  if (sender == nullptr) return "";
-  if (std::string error = sender_option_error(*sender, options); !error.empty()) return error;
+  if (sender == nullptr) return {};
+  if (auto checked = check_sender_option(*sender, options); !checked) return checked;
   const std::string name = options.setting(sender->option), flag = "--" + std::string(sender->option);
   const auto found = std::ranges::find_if(
       sender->events, [&](const SenderEvent& each) { return name.starts_with(each.name); });
@@ -182,19 +184,20 @@ std::string expand_sender(TrialOptions& options) {
   std::string& payload = options.settings["payload"];
   if (!payload.empty()) {
     if (options.setting("id").empty() && !has_id_placeholder(payload)) options.settings["id"] = event.id;
-    return "";
+    return {};
   }
   if (event.body.empty())
-    return flag + " has no built-in body for " + name + ". Add a captured one with --payload @FILE";
-  if (!options.setting("id").empty()) return "";
+    return std::unexpected(
+        std::format("{} has no built-in body for {}. Add a captured one with --payload @FILE", flag, name));
+  if (!options.setting("id").empty()) return {};
   if (boost::contains(event.body, "{action}") && name.find('.') == name.npos)
-    return flag + " " + name + " needs its action, as in " + std::string(sender->example) +
-           ", or a --payload";
+    return std::unexpected(
+        std::format("{} {} needs its action, as in {}, or a --payload", flag, name, sender->example));
   payload = boost::replace_all_copy(std::string(event.body), "{repository}", kGitHubRepository);
   boost::replace_all(payload, "{commit}", kGitHubCommit);
   boost::replace_all(payload, "{action}", name.substr(name.find('.') + 1));
   payload = without_json_spaces(in_state_of_event(payload, name));
-  return "";
+  return {};
 }
 
 }  // namespace ackboard::trial

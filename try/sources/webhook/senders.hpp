@@ -1,6 +1,7 @@
 // The webhook senders that have an option of their own, such as --github.
 #pragma once
 
+#include <expected>
 #include <span>
 
 #include "try/trial.hpp"
@@ -28,7 +29,7 @@ std::string headers_of(const NamedSender& sender, const TrialOptions& options);
 void add_secret_variables(const TrialOptions& options, std::map<std::string, std::string>& variables);
 // Adds a note if the sender's redeliveries differ from Ackboard's.
 void add_sender_notes(const TrialOptions& options, std::set<std::string>& notes);
-// Supplies the sender's default for --payload or --id. Returns an error.
-std::string expand_sender(TrialOptions& options);
+// Supplies the sender's default for --payload or --id.
+std::expected<void, std::string> expand_sender(TrialOptions& options);
 
 }  // namespace ackboard::trial

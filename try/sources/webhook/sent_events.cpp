@@ -19,7 +19,8 @@ namespace ackboard::trial {
 SentEvents::SentEvents(const TrialContext& context)
     : TrialContext(context), path_(webhook_url(options).rest) {
   if (path_.empty()) path_ = "/";
-  for (const std::string& error : {webhook_error(options), texts_.error, headers_.error()}) {
+  if (const auto checked = check_webhook_option(options); !checked) loop.refuse(checked.error());
+  for (const std::string& error : {texts_.error, headers_.error()}) {
     if (!error.empty()) loop.refuse(error);
   }
 }

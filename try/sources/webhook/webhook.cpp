@@ -49,7 +49,7 @@ class WebhookSender : public Source, private SourceContext {
  public:
   explicit WebhookSender(const SourceContext& context) : SourceContext(context) {
     const Url url = webhook_url(options);
-    if (!webhook_error(options).empty()) return;
+    if (!check_webhook_option(options)) return;
     traits.further.sends_second_event = !events_.texts().second.empty();
     traits.further.sends_siblings = !events_.texts().siblings.empty();
     traits.further.sends_stripe_event = events_.texts().is_built_in;
@@ -505,7 +505,7 @@ class WebhookSender : public Source, private SourceContext {
 };
 
 void check_webhook_url(const TrialOptions& options, OptionErrors& errors) {
-  if (!options.setting("webhook").empty()) errors.check("webhook", webhook_error(options));
+  if (!options.setting("webhook").empty()) errors.check("webhook", check_webhook_option(options));
 }
 
 void check_webhook_event(const TrialOptions& options, OptionErrors& errors) {
