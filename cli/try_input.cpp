@@ -129,9 +129,9 @@ std::vector<trial::OptionError> errors_in_values(trial::TrialOptions& options, C
   if (const auto read = read_option_files(options, as_given, console); !read) return {{"", read.error()}};
   std::vector<trial::OptionError> errors = trial::option_errors(options);
   std::ranges::move(errors_in_texts(options), std::back_inserter(errors));
-  const std::string level = options.setting("exercise");
-  if (const std::string error = level.empty() ? "" : exercise_error(level); !error.empty())
-    errors.push_back({"exercise", error});
+  if (const std::string level = options.setting("exercise"); !level.empty()) {
+    if (const auto checked = check_exercise(level); !checked) errors.push_back({"exercise", checked.error()});
+  }
   return errors;
 }
 
@@ -148,7 +148,7 @@ std::expected<void, std::string> check_output_files(const TryArguments& argument
         return std::unexpected("a report would overwrite " + file + "; give it its own file");
     }
   }
-  return report_file_conflict(arguments.reports, {});
+  return check_report_files(arguments.reports, {});
 }
 
 }  // namespace
@@ -211,7 +211,7 @@ std::expected<void, std::string> check_empty_options(const std::set<std::string>
 
 std::expected<void, std::string> read_trial_baseline(const TryArguments& arguments,
                                                      trial::TrialOptions& options) {
-  auto checked = baseline_conflict(arguments.baseline, arguments.fails_on_regression, arguments.reports);
+  auto checked = check_baseline_options(arguments.baseline, arguments.fails_on_regression, arguments.reports);
   if (!checked || !arguments.baseline) return checked;
   return read_known_failures(*arguments.baseline, trial::source_of(options).selector.name)
       .transform([&](trial::KnownFailures known) {
@@ -234,7 +234,7 @@ std::vector<std::string> errors_of(const TryArguments& arguments, const trial::T
                         source_choices() + " or a scenario before --");
   if (const auto checked = trial::check_payment_ids(options); !checked) errors.push_back(checked.error());
   if (const std::string level = options.setting("exercise"); !level.empty()) {
-    add_once(errors, exercise_error(level));
+    if (const auto checked = check_exercise(level); !checked) add_once(errors, checked.error());
     if (arguments.baseline || options.keeps_going)
       errors.emplace_back("an exercise stops at its first failure, so leave out --baseline and --keep-going");
     if (!arguments.review_file.empty())

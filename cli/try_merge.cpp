@@ -91,8 +91,8 @@ std::optional<ExitStatus> merge_trial(const GateArguments& arguments, bool has_o
   output.baseline = arguments.baseline;
   output.fails_on_regression = arguments.fails_on_regression;
   output.add_report_of_format();
-  if (const std::string conflict = report_file_conflict(output.reports, arguments.files); !conflict.empty())
-    return refuse(conflict);
+  if (const auto checked = check_report_files(output.reports, arguments.files); !checked)
+    return refuse(checked.error());
   if (const std::vector<std::string> errors = why_reports_are_unwritable(output.reports); !errors.empty())
     return worse(refuse(errors.front()), status_of_unwritable(output.reports));
   auto shards = read_trial_shards(arguments.files);

@@ -277,10 +277,9 @@ ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options
   Console& console = masked.console();
   const std::string& file = arguments.review_file;
   const bool is_scenario = board.file && name_one_regular_file(board.file->file, file);
-  if (const std::string error =
-          why_unwritable(file, is_scenario ? FileKind::scenario : FileKind::trial_settings);
-      !error.empty())
-    return report_bad_input(error, "", arguments.format, console);
+  if (const auto checked = check_writable(file, is_scenario ? FileKind::scenario : FileKind::trial_settings);
+      !checked)
+    return report_bad_input(checked.error(), "", arguments.format, console);
   const Node stored = parse_document(read_whole_file(file).value_or("")).root.value_or(Node{});
   const trial::TrialOptions of_trial = options;
   if (!arguments.options.setting("contract").empty() && node_at(stored, "try").find("contract") != nullptr)

@@ -84,9 +84,9 @@ std::string masked_argument(const std::string& text) {
 
 void add_time(CLI::App& app, const std::string& name, auto& time, const std::string& meaning) {
   const auto read = [name, &time](const std::string& text) {
-    const Parsed<Duration> parsed = parse_duration(text);
-    if (!parsed) throw CLI::ValidationError(name, parsed.sentence);
-    time = std::chrono::duration_cast<std::chrono::milliseconds>(*parsed.value);
+    const auto parsed = parse_duration(text);
+    if (!parsed) throw CLI::ValidationError(name, parsed.error());
+    time = std::chrono::duration_cast<std::chrono::milliseconds>(*parsed);
   };
   app.add_option_function<std::string>(name, read, meaning)->type_name("TIME");
 }

@@ -133,9 +133,9 @@ std::expected<trial::KnownFailures, std::string> read_known_failures(const std::
                                                                      std::string_view source) {
   const std::string name = "the baseline " + in_quotes(file),
                     advice = "; write one with ackboard try --report baseline=FILE";
-  const Baseline stored = read_stored_report(file);
-  if (!stored.fault.empty()) return std::unexpected(stored.fault + advice);
-  const Json& report = stored.report;
+  const auto stored = read_stored_report(file);
+  if (!stored) return std::unexpected(stored.error() + advice);
+  const Json& report = stored->report;
   if (!report.contains("for_baseline"))
     return std::unexpected(name +
                            (report.contains("many_at_once") ? " is from an earlier version of Ackboard"

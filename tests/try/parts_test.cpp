@@ -92,27 +92,27 @@ TEST_CASE("the provider has the rules of the board's") {
   CHECK_FALSE(compares_nothing.answer(other).is_new);
   CHECK(ProviderBook({.requires_key = true}).answer(without).status == 400);
 
-  const ackboard::ReadResult read = ackboard::read_scenario(R"({"version": 1, "name": "shop",
+  const auto read = ackboard::read_scenario(R"({"version": 1, "name": "shop",
     "board": {"shop": {"kind": "users", "jobs": 9}, "queue": {"kind": "broker"},
               "worker": {"kind": "worker", "handler": ["call", "ack"]},
               "bank": {"kind": "payment_provider", "idempotency_keys": false}},
     "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
               {"from": "worker", "to": "bank", "protocol": "http1"}]})",
-                                                            {});
-  REQUIRE(read.scenario.has_value());
-  CHECK_FALSE(provider_rules_of(read.scenario->variants.front().board).knows_keys);
+                                            {});
+  REQUIRE(read.has_value());
+  CHECK_FALSE(provider_rules_of(read->variants.front().board).knows_keys);
 }
 
 TEST_CASE("the provider replays an error only if the board's product does") {
   const auto retry_status = [](const std::string& product) {
-    const ackboard::ReadResult read = ackboard::read_scenario(R"({"version": 1, "name": "shop",
+    const auto read = ackboard::read_scenario(R"({"version": 1, "name": "shop",
       "board": {"shop": {"kind": "users", "jobs": 1}, "queue": {"kind": "broker"},
                 "bank": {"kind": "payment_provider", "product": ")" +
-                                                                  product + R"("}},
+                                                  product + R"("}},
       "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "bank", "protocol": "amqp"}]})",
-                                                              {});
-    REQUIRE(read.scenario.has_value());
-    ProviderBook provider(provider_rules_of(read.scenario->variants.front().board));
+                                              {});
+    REQUIRE(read.has_value());
+    ProviderBook provider(provider_rules_of(read->variants.front().board));
     const ProviderRequest charge{"POST", "/v1/charges", R"({"amount": 999})", "payment-1"};
     CHECK(provider.fail(charge).status == 503);
     CHECK(provider.answer({"POST", "/v1/charges", R"({"amount": 999})", "payment-2"}).is_new);

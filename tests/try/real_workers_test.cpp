@@ -65,9 +65,9 @@ TEST_CASE("boards take each fault as workers did that do the same steps on real 
   for (const Json& each : record.at("boards")) {
     const std::string name = each.at("board");
     const std::size_t comma = name.find(", ");
-    const ackboard::ReadResult read = ackboard::read_scenario(text_of(name.substr(0, comma)), {});
-    REQUIRE(read.scenario);
-    for (const ackboard::Variant& variant : read.scenario->variants) {
+    const auto read = ackboard::read_scenario(text_of(name.substr(0, comma)), {});
+    REQUIRE(read);
+    for (const ackboard::Variant& variant : read->variants) {
       if (variant.name != name.substr(comma + 2)) continue;
       const auto found = answers.find(own_worker_of(variant.board, "/nowhere", {}).steps);
       INFO(name << ": if its handler has changed, record it again as docs/fidelity.md describes");
@@ -89,14 +89,14 @@ TEST_CASE("boards take each fault as workers did that do the same steps on real 
 }
 
 TEST_CASE("a board with a step that the built-in worker lacks is left out") {
-  const ackboard::ReadResult read = ackboard::read_scenario(R"({"version": 1, "name": "claim",
+  const auto read = ackboard::read_scenario(R"({"version": 1, "name": "claim",
     "board": {"shop": {"kind": "users", "jobs": 1}, "queue": {"kind": "broker"}, "redis": {"kind": "cache"},
               "worker": {"kind": "worker", "handler": [{"step": "claim", "ttl": "1 h"}, "effect", "ack"]}},
     "links": [{"from": "shop", "to": "queue", "protocol": "amqp"},
               {"from": "queue", "to": "worker", "protocol": "amqp"},
               {"from": "worker", "to": "redis", "protocol": "resp"}]})",
-                                                            {});
-  REQUIRE(read.scenario);
-  CHECK(own_worker_of(read.scenario->variants.front().board, "/nowhere", {}).why_not ==
+                                            {});
+  REQUIRE(read);
+  CHECK(own_worker_of(read->variants.front().board, "/nowhere", {}).why_not ==
         "the handler has the step claim");
 }

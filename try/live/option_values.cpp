@@ -14,10 +14,10 @@ namespace {
 TimeOption time_option(const TrialOptions& options, const std::string& name, Millis least, Millis most,
                        const std::string& advice) {
   if (options.setting(name).empty()) return {};
-  const Parsed<Duration> parsed = parse_duration(options.setting(name));
-  const auto time = std::chrono::duration_cast<Millis>(parsed.value.value_or(Duration()));
+  const auto parsed = parse_duration(options.setting(name));
+  const auto time = std::chrono::duration_cast<Millis>(parsed.value_or(Duration()));
   if (time >= least && time <= most) return {time, ""};
-  return {std::nullopt, "--" + name + ": " + (parsed ? advice : parsed.sentence)};
+  return {std::nullopt, "--" + name + ": " + (parsed ? advice : parsed.error())};
 }
 
 }  // namespace

@@ -112,10 +112,9 @@ class SectionReader {
 
   void read_time(const Node& value, const std::string& path, std::chrono::milliseconds& time) {
     if (!expect(value, Node::Kind::string, path)) return;
-    const Parsed<Duration> parsed = parse_duration(value.text);
-    if (!parsed) add(value.place, path, parsed.sentence);
-    if (parsed && time.count() == 0)
-      time = std::chrono::duration_cast<std::chrono::milliseconds>(*parsed.value);
+    const auto parsed = parse_duration(value.text);
+    if (!parsed) add(value.place, path, parsed.error());
+    if (parsed && time.count() == 0) time = std::chrono::duration_cast<std::chrono::milliseconds>(*parsed);
   }
 
   void read_words(const Node& value, const std::string& path, std::vector<std::string>& words) {

@@ -217,7 +217,8 @@ SettingsFile::Result SettingsFile::save(const TrialOptions& options) {
   const std::string text = text_of_settings(path_);
   const std::optional<Node> written = parse_document(text).root;
   const bool is_scenario = written && written->find("board") != nullptr;
-  result.error = why_unwritable(path_, is_scenario ? FileKind::scenario : FileKind::trial_settings);
+  result.error =
+      check_writable(path_, is_scenario ? FileKind::scenario : FileKind::trial_settings).error_or("");
   if (!result.error.empty()) return result;
   Json settings = settings_of(wanted);
   if (written)
@@ -228,7 +229,8 @@ SettingsFile::Result SettingsFile::save(const TrialOptions& options) {
   std::string updated = written ? updated_settings(text, *written, merged) : document_text(merged);
   if (written && text == document_text(*written))
     updated = document_text(parse_document(updated).root.value());
-  if (updated != text) result.error = write_whole_file(path_, updated, FileKind::own, Authorship::edited);
+  if (updated != text)
+    result.error = write_whole_file(path_, updated, FileKind::own, Authorship::edited).error_or("");
   if (result.error.empty()) saved_ = wanted;
   return result;
 }

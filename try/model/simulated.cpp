@@ -240,9 +240,9 @@ std::string only_consumer(const Board& board) {
 }
 
 bool does_each_job_once(const BoardUnderTrial& under, const TrialAnswer& answer) {
-  const ReadResult plain = read_scenario(with_traffic(under.scenario, under.part, 1).dump(), {});
-  if (!plain.scenario) return false;
-  const Board& board = plain.scenario->variants.front().board;
+  const auto plain = read_scenario(with_traffic(under.scenario, under.part, 1).dump(), {});
+  if (!plain) return false;
+  const Board& board = plain->variants.front().board;
   const auto worker = std::find_if(board.parts.begin(), board.parts.end(),
                                    [&](const Part& part) { return part.drafted == under.part; });
   return worker != board.parts.end() && outcome_of(board, *worker, answer) == Outcome::holds;
@@ -257,10 +257,10 @@ std::vector<std::optional<Outcome>> simulate_faults(const BoardUnderTrial& under
     if (moment.kind == MomentKind::queried) queries = std::max(queries, moment.count);
   }
   Json scenario = with_traffic(under.scenario, under.part, jobs);
-  const ReadResult plain = read_scenario(scenario.dump(), {});
+  const auto plain = read_scenario(scenario.dump(), {});
   const std::string& name = under.part;
-  if (!plain.scenario) return outcomes;
-  const Board& board = plain.scenario->variants.front().board;
+  if (!plain) return outcomes;
+  const Board& board = plain->variants.front().board;
   const auto worker = std::find_if(board.parts.begin(), board.parts.end(),
                                    [&](const Part& part) { return part.drafted == name; });
   if (worker == board.parts.end() || worker->role != Role::consumer) return outcomes;
@@ -279,10 +279,10 @@ std::vector<std::optional<Outcome>> simulate_faults(const BoardUnderTrial& under
     rows.push_back(row);
   }
   if (rows.empty()) return outcomes;
-  const ReadResult faulty = read_scenario(scenario.dump(), {});
-  if (!faulty.scenario) return outcomes;
+  const auto faulty = read_scenario(scenario.dump(), {});
+  if (!faulty) return outcomes;
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    const Board& variant = faulty.scenario->variants[i].board;
+    const Board& variant = faulty->variants[i].board;
     const auto same = std::find_if(variant.parts.begin(), variant.parts.end(),
                                    [&](const Part& part) { return part.drafted == name; });
     outcomes[rows[i]] = outcome_of(variant, *same, answer);

@@ -70,7 +70,7 @@ std::expected<void, std::string> check_board_path(const std::string& path, const
         std::format("{} already exists, and its board would be overwritten. To update only its handler, name "
                     "it before --: ackboard try {} --write-board {} -- ...",
                     path, path, path));
-  return why_unwritable(path, FileKind::scenario);
+  return check_writable(path, FileKind::scenario);
 }
 
 namespace {
@@ -141,10 +141,10 @@ std::expected<void, std::string> write_board(const std::string& path, const tria
   } else {
     text = document_text(*parse_document(trial::scenario_of(*board.design, answer, options).dump()).root);
   }
-  const ReadResult read = read_scenario(text, {});
-  if (!read.scenario)
+  const auto read = read_scenario(text, {});
+  if (!read)
     return std::unexpected(std::format("the inferred handler does not fit this board: {}: {}",
-                                       read.problems.front().path, read.problems.front().message));
+                                       read.error().front().path, read.error().front().message));
   std::error_code none;
   const bool is_input = board.file && std::filesystem::equivalent(board.file->file, path, none);
   return write_whole_file(path, text, FileKind::scenario,

@@ -20,7 +20,7 @@ bool is_left_unfinished(const History& history, const Job& job) {
 // A stored retry may repeat an effect, although every payment looks finished. The age at which a query
 // selects a row is unknown, so the user's --wait stands for it.
 void doubt_later_retries(const TrialOptions& options, const History& history, TrialAnswer& answer) {
-  const Duration given = parse_duration(options.setting("horizon")).value.value_or(Duration());
+  const Duration given = parse_duration(options.setting("horizon")).value_or(Duration());
   const Millis horizon = given > Duration() ? std::chrono::duration_cast<Millis>(given) : Timeouts::kHorizon;
   LeftWork latest;
   for (const Run& run : finished_runs(history)) {

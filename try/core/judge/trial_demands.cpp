@@ -50,8 +50,8 @@ void add_amount_demands(const TrialOptions& options, TrialSummary& summary) {
   add("--jobs", std::to_string(options.jobs));
   add("--wait", in_seconds(options.wait));
   add("--watch", in_seconds(options.watch));
-  const Parsed<Duration> outage = parse_duration(options.setting("outage"));
-  add("--outage", outage ? in_seconds(*outage.value) : in_seconds(std::chrono::minutes(1)));
+  const auto outage = parse_duration(options.setting("outage"));
+  add("--outage", outage ? in_seconds(*outage) : in_seconds(std::chrono::minutes(1)));
   // A longer horizon allows a later recovery, and a shorter one misses a later duplicate.
   if (const std::string horizon = options.setting("horizon"); !horizon.empty()) {
     summary.checks.insert("--horizon " + horizon);

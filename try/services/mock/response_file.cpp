@@ -105,7 +105,7 @@ class ResponseReader {
   }
 
   std::chrono::seconds lifetime_in(const Node& value) {
-    const std::chrono::nanoseconds time(parse_amount(Quantity::duration, value.text).value.value_or(0));
+    const std::chrono::nanoseconds time(parse_amount(Quantity::duration, value.text).value_or(0));
     if (time < std::chrono::seconds(1))
       add(value.place, R"(expected a time such as "90 s", "24 h" or "30 d")");
     return std::chrono::floor<std::chrono::seconds>(time);
@@ -260,8 +260,8 @@ std::expected<ApiFile, std::string> read_responses(const std::string& given) {
   if (!text) return std::unexpected("cannot read the file " + file);
   if (text->size() > limits::kJsonOption.most)
     return std::unexpected(LimitExceeded("the response file", limits::kJsonOption).what());
-  const std::optional<Problem> undecoded = encoding_problem(as_utf8(*text), is_inline ? "" : file);
-  ParsedDocument document = undecoded ? ParsedDocument{std::nullopt, {*undecoded}} : parse_document(*text);
+  const auto decoded = check_encoding(as_utf8(*text), is_inline ? "" : file);
+  ParsedDocument document = decoded ? parse_document(*text) : ParsedDocument{std::nullopt, {decoded.error()}};
   ApiFile api;
   if (document.root && document.problems.empty()) document.problems = read_responses(*document.root, api);
   if (document.problems.empty()) return api;
