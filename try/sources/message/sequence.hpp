@@ -1,5 +1,4 @@
-// Turns --sequence into TrialOptions::sequence. A function that returns a string returns an error, or an
-// empty one.
+// Turns --sequence into TrialOptions::sequence.
 #pragma once
 
 #include <expected>
