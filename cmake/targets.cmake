@@ -67,13 +67,24 @@ function(ackboard_library name)
   endif()
 endfunction()
 
-# ackboard_hot_files(FILE...)
+# ackboard_hot_files(TARGET FILE...)
 #
 # Optimizes files outside the engine that run for each event or row, also in a release build without ACKBOARD_OPTIMIZE_ALL.
-function(ackboard_hot_files)
-  if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT ACKBOARD_OPTIMIZE_ALL)
-    set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+# They cannot use the precompiled header, so they form one unit, which reads the library headers only once.
+function(ackboard_hot_files target)
+  if(NOT CMAKE_BUILD_TYPE STREQUAL "Release" OR ACKBOARD_OPTIMIZE_ALL)
+    return()
   endif()
+  set(units ${ARGN})
+  if(ACKBOARD_FAST_BUILD)
+    set_source_files_properties(${ARGN} PROPERTIES HEADER_FILE_ONLY ON)
+    list(TRANSFORM ARGN REPLACE ".+" "#include \"${CMAKE_CURRENT_SOURCE_DIR}/\\0\"\n" OUTPUT_VARIABLE includes)
+    list(JOIN includes "" includes)
+    set(units "${CMAKE_CURRENT_BINARY_DIR}/hot_files.cxx")
+    file(CONFIGURE OUTPUT "${units}" CONTENT "${includes}")
+    target_sources(${target} PRIVATE "${units}")
+  endif()
+  set_source_files_properties(${units} PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()
 
 # ackboard_unity_groups(TARGET PATTERN...)

@@ -1,2 +1,2 @@
 ackboard_library(verdict LINK ackboard_explain)
-ackboard_hot_files(search/rejoining.cpp)
+ackboard_hot_files(ackboard_verdict search/rejoining.cpp)
