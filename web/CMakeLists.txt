@@ -53,6 +53,8 @@ foreach(engine engine runner)
 endforeach()
 target_compile_definitions(runner PRIVATE ACKBOARD_RUNS_ONLY)
 web_link_for_size(runner)
+# The first link compiles Emscripten's own libraries. A second link would only wait for that, and then warn about the wait.
+add_dependencies(engine runner)
 
 # Adds a target that installs the packages of an npm project, and adds them to the site's license notices.
 find_program(NPM_PROGRAM npm REQUIRED)
@@ -116,6 +118,8 @@ if(ackboard_has_player)
   web_npm_project(playground_packages "${playground}")
   add_custom_target(playground ALL COMMAND node bundle.js "${site}" WORKING_DIRECTORY "${playground}" VERBATIM)
   add_dependencies(playground playground_packages)
+  add_dependencies(player runner)
+  add_dependencies(playground-engine runner)
 endif()
 
 # These files are served unchanged.
