@@ -10,8 +10,11 @@ unset XDG_CONFIG_HOME XDG_DATA_HOME
 
 # The real ./dev runs, but finds nothing to install or compile.
 bash -c 'source ./dev help >/dev/null; for each in base try play web; do requirements $each >build/.installed-$each; done'
+bash -c 'source ./dev help >/dev/null
+  micromamba() { install -D /dev/null "$5/lib/emscripten-0/.emscripten"; }
+  need_emscripten 2>/dev/null && forget_other_environment web'
 touch -d yesterday CMakePresets.json build/.installed-*
-mkdir -p build/sources/{imgui-0,boost,libyaml}
+mkdir -p build/sources/{imgui-0,boost,libyaml,zlib}
 echo 'build ackboard ackboard-player: phony' | tee build/web/build.ninja >build/release/build.ninja
 printf 'ACKBOARD_%s:STRING=AUTO\n' TRY PLAYER >build/release/CMakeCache.txt
 
