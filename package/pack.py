@@ -5,6 +5,7 @@ import base64
 import hashlib
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -74,7 +75,7 @@ def pack_wheel(program: Path, machine: str, manifest: dict[str, Any], out: Path)
 
 def pack_native(folder: Path, manifest: dict[str, Any], staging: Path, out: Path) -> None:
     cpu, machine = machine_of(folder / "ackboard")
-    strip = shutil.which(f"{machine}-linux-gnu-strip") or "strip"
+    strip = re.findall(r"(?m)^CMAKE_STRIP:FILEPATH=(.*)$", (folder / "CMakeCache.txt").read_text("utf-8"))[0]
     subprocess.run([strip, "-o", staging / "ackboard", folder / "ackboard"], check=True)
     shutil.copy(folder / NOTICES, staging)
     manifest = {**manifest, "license": f"SEE LICENSE IN {NOTICES}"}

@@ -21,6 +21,9 @@ for program in bin/ackboard node_modules/ackboard-linux-arm64/ackboard wheel/bin
   "${emulator[@]}" "$program" run mini-board.json --format json | node "$root/tests/package/check_mini_board.cjs"
 done
 
+# A consumer would search such a folder for the libraries of a trial's preloads.
+if grep -aq -P 'arm64-compiler/lib\x00' bin/ackboard; then echo "the program names the compiler's library folder" && exit 1; fi
+
 # expect STATUS TEXT ARGUMENT...
 expect() {
   local status=0
