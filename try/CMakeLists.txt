@@ -44,5 +44,6 @@ ackboard_unity_groups(ackboard_try
   "core/(compare|guess)" "core/(judge|plan)|diagnosis" division|secrets|model|locations drive|live process protection
   "services/(aws|mongodb|mock|smtp)" "services/(mysql|postgres|sql)" services "sources/(kafka|rabbitmq|sqs)" sources)
 
-# In a unity build, g++ warns that the lambdas in a coroutine's frame have no linkage.
-target_compile_options(ackboard_try PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+# In a unity build, g++ warns that the lambdas in a coroutine's frame have no linkage. With full optimization, it
+# inlines only one half of Asio's allocator for such frames, and then reports that `new` and `delete` do not match.
+target_compile_options(ackboard_try PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage;-Wno-mismatched-new-delete>")

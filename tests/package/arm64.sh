@@ -8,8 +8,11 @@ folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cp "$root"/examples/{lambda/app.py,webhook_naive.py} "$root/scenarios/mini-board.json" "$folder"
 cd "$folder"
-emulator=()
-[[ $(uname -m) == aarch64 ]] || emulator=(qemu-aarch64)
+emulator=() trial=(try)
+if [[ $(uname -m) != aarch64 ]]; then
+  emulator=(qemu-aarch64)
+  trial+=(--unprotected) # qemu-user has no seccomp filters, which a trial's protection needs
+fi
 
 tar -xzf "$packages"/ackboard-*-linux-aarch64.tar.gz --strip-components=1
 gzip -dc share/man/man1/ackboard.1.gz | grep -x '\.SH ACKBOARD TRY' >/dev/null
@@ -38,8 +41,8 @@ expect() {
 expect 1 Counterexample search mini-board.json --variant every-delivery --faults 1
 expect 0 PASS search mini-board.json --variant id-check --faults 1 --threads 2
 fault='kill after the charge of job 1'
-expect 1 'duplicate charge' try --webhook /webhook --fault "$fault" -- python3 webhook_naive.py
-expect 0 PASS try --lambda app.handler --fault "$fault"
+expect 1 'duplicate charge' "${trial[@]}" --webhook /webhook --fault "$fault" -- python3 webhook_naive.py
+expect 0 PASS "${trial[@]}" --lambda app.handler --fault "$fault"
 if ((${#emulator[@]} == 0)); then # qemu-user has no seccomp filters, which the watch on SQLite needs
   SHOP_DB=shop.db expect 0 'shop.db:' try --webhook /webhook --jobs 1 -- python3 "$root/examples/webhook_mended.py"
 fi
