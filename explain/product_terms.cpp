@@ -138,12 +138,13 @@ std::string term_in_slot(const TermSlot& slot, const ProductTerms& terms) {
 const ProductTerms& terms_of(const Board& board) {
   const ProductTerms* shared = nullptr;
   for (const Part& part : board.parts) {
-    if (part.role != Role::broker) continue;
+    if (part.role != Role::broker || part.sends_requests()) continue;
     const ProductTerms& own = terms_of_broker(part);
     if (shared != nullptr && shared != &own) return kProductTerms.front();
     shared = &own;
   }
-  return shared != nullptr ? *shared : kProductTerms.front();
+  if (shared != nullptr) return *shared;
+  return std::ranges::any_of(board.parts, &Part::sends_requests) ? webhook_terms() : kProductTerms.front();
 }
 
 const ProductTerms& webhook_terms() { return kProductTerms.back(); }

@@ -1,8 +1,7 @@
 # These files declare parameters, and check and lay out a board. They run before a simulation, so they are optimized like
 # the rest of the product. That keeps the first build short and the browser's download small.
 set(setup *_params.cpp faults/*.cpp board.cpp entry.cpp handler.cpp protocols.cpp products.cpp
-          broker.cpp broker_sources.cpp consumer_layout.cpp consumer_order.cpp effect_layout.cpp machine.cpp users.cpp
-          end_rule_layout.cpp entity_layout.cpp entity_notes.cpp effect_notes.cpp status_layout.cpp waiver_layout.cpp
+          *_layout.cpp *_notes.cpp broker.cpp case_walk.cpp consumer_checks.cpp consumer_order.cpp machine.cpp step_links.cpp users.cpp
           assumptions.cpp conflicts.cpp fault_places.cpp margins.cpp timer_meetings.cpp timings.cpp)
 ackboard_library(sim_setup SOURCES ${setup} LINK ackboard_headers)
 
@@ -34,7 +33,7 @@ target_sources(ackboard_sim PRIVATE $<TARGET_OBJECTS:ackboard_sim_setup>)
 # The event loop and the parts are one translation unit, so that the compiler can inline across their files.
 get_target_property(in_loop ackboard_sim SOURCES)
 list(FILTER in_loop INCLUDE REGEX "[.]cpp$")
-file(GLOB around_loop search/*.cpp bookkeeping.cpp finished_rows.cpp goals.cpp job_end.cpp measures.cpp owed_effects.cpp report.cpp tally.cpp)
+file(GLOB around_loop search/*.cpp bookkeeping.cpp fates.cpp finished_rows.cpp goals.cpp job_end.cpp measures.cpp owed_effects.cpp report.cpp tally.cpp)
 set_source_files_properties(${in_loop} PROPERTIES UNITY_GROUP loop)
 set_source_files_properties(${around_loop} PROPERTIES UNITY_GROUP search)
 set_target_properties(ackboard_sim PROPERTIES UNITY_BUILD_MODE GROUP)

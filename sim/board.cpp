@@ -6,10 +6,13 @@
 #include <set>
 
 #include "sim/param.hpp"
+#include "sim/parts/broker.hpp"
 #include "sim/parts/consumer_order.hpp"
+#include "sim/parts/consumer_params.hpp"
 #include "sim/parts/effect_layout.hpp"
 #include "sim/parts/end_rule_layout.hpp"
 #include "sim/parts/entity_layout.hpp"
+#include "sim/parts/subscriber_layout.hpp"
 #include "sim/random.hpp"
 #include "sim/state.hpp"
 
@@ -23,7 +26,8 @@ std::optional<Talk> talk_between(const PartKind& from, const PartKind& to) {
                             from.role == Role::relay || from.role == Role::scheduler;
   if (has_messages && to.role == Role::broker) return Talk::publishing;
   if (from.role == Role::relay && to.is_transactional) return Talk::relaying;
-  if (from.role == Role::broker && to.role == Role::consumer) return Talk::consuming;
+  if ((from.role == Role::broker || from.role == Role::publisher) && to.role == Role::consumer)
+    return Talk::consuming;
   const bool is_asked = to.role == Role::store || to.role == Role::called || to.can_be_called;
   if (from.role == Role::consumer && is_asked) return Talk::asking;
   return std::nullopt;
@@ -35,13 +39,16 @@ class BoardMaker {
 
   std::expected<Board, std::vector<BoardProblem>> make() {
     if (is_too_large()) return std::unexpected(std::move(problems_));
+    board_.draft = std::make_shared<const BoardDraft>(draft_);
     add_parts();
     add_links();
     assign_roles();
     for (std::size_t at = 0; at < board_.parts.size(); ++at)
       board_.parts[at].kind->adapt(board_, PartId{static_cast<std::uint16_t>(at)});
+    add_handlers(board_, problems_);
     links_are_sound_ = problems_.empty();
     check_parts();
+    if (problems_.empty()) wire_up();
     if (problems_.empty()) lay_out();
     add_faults();
     if (makes_anything_last()) {
@@ -49,12 +56,11 @@ class BoardMaker {
     }
     board_.until = draft_.until;
     if (!problems_.empty()) return std::unexpected(std::move(problems_));
-    board_.draft = std::make_shared<const BoardDraft>(draft_);
     return std::move(board_);
   }
 
  private:
-  static constexpr std::size_t kMostParts = 1000, kMostLinks = 1000, kMostFaults = 1000, kMostQueues = 200;
+  static constexpr std::size_t kMostParts = 1000, kMostFaults = 1000, kMostCases = 200;
   static constexpr std::uint32_t kMostJobs = 100'000'000;
   static_assert(kMostJobs <= JobRow::kMostPlaces);
 
@@ -70,8 +76,9 @@ class BoardMaker {
     return !problems_.empty();
   }
 
-  void complain(const std::string& path, Sentence message) {
-    problems_.push_back({path, std::move(message)});
+  void complain(const std::string& path, Sentence message, std::string unknown = {},
+                std::vector<std::string> known = {}) {
+    problems_.push_back({path, std::move(message), std::move(unknown), std::move(known)});
   }
 
   // The first replica of each part stands where the draft has the part, the others behind all parts; the same
@@ -123,6 +130,7 @@ class BoardMaker {
 
   // A part that the draft names, first.
   [[nodiscard]] std::vector<PartId> replicas_of(PartId first) const {
+    if (board_.parts[index(first)].sends_requests()) return {first};
     std::vector<PartId> all;
     for (std::size_t at = 0; at < board_.parts.size(); ++at) {
       if (board_.parts[at].first_replica == index(first))
@@ -133,31 +141,45 @@ class BoardMaker {
 
   void add_first_link(std::size_t at) {
     const LinkDraft& draft = draft_.links[at];
-    const std::string path = "links." + std::to_string(at);
+    const std::string path = Board::path_of_link(draft_, at);
     const auto from = board_.find_part(draft.from);
     const auto to = board_.find_part(draft.to);
     if (!from) complain(path + ".from", {"is not a part of this board: `{1}`", {draft.from}});
     if (!to) complain(path + ".to", {"is not a part of this board: `{1}`", {draft.to}});
     if (!from || !to) return;
     const auto talk = talk_between(*board_.parts[index(*from)].kind, *board_.parts[index(*to)].kind);
+    if (!talk && board_.parts[index(*to)].role == Role::relay &&
+        talk_between(*board_.parts[index(*to)].kind, *board_.parts[index(*from)].kind))
+      return complain(path,
+                      {R"(cannot join `{1}` to `{2}`; a link goes from the relay, so swap "from" and "to")",
+                       {draft.from, draft.to}});
     if (!talk) {
-      complain(
-          path,
-          {"cannot join `{1}` to `{2}`; a link goes from a producer or a scheduler to a broker, from a "
-           "broker to "
-           "a "
-           "consumer, from a consumer to a database, cache, service, payment provider or broker, or from "
-           "a relay to a database or broker",
-           {draft.from, draft.to}});
+      complain(path,
+               {"cannot join `{1}` to `{2}`; a link goes from a producer to a broker or a consumer, from a "
+                "scheduler to a broker, from a broker to a consumer, from a consumer to a database, cache, "
+                "service, payment provider or broker, or from a relay to a database or broker",
+                {draft.from, draft.to}});
       return;
     }
-    if (!draft.queue.empty() && *talk != Talk::consuming)
+    const bool is_request = *talk == Talk::consuming && board_.parts[index(*from)].role == Role::publisher;
+    if (is_request && (!draft.protocol->loses_one_alone || draft.protocol->needs_lease))
+      complain(path + ".protocol",
+               "must be http1 or http2, because a producer sends HTTP requests to a consumer");
+    if (!draft.queue.empty() && (*talk != Talk::consuming || is_request))
       complain(path + ".queue", "applies only to a link from a broker to a consumer");
     const bool is_there = std::any_of(
         draft_.links.begin(), draft_.links.begin() + static_cast<long>(at),
         [&draft](const LinkDraft& other) { return other.from == draft.from && other.to == draft.to; });
     if (is_there) return complain(path, {"is defined twice: `{1}`", {draft.from + "->" + draft.to}});
-    add_link(at, *from, *to, *talk);
+    if (is_request)
+      board_.parts[index(*from)].links.push_back(LinkId{static_cast<std::uint16_t>(board_.links.size())});
+    add_link(at, is_request ? add_request_sender(*from) : *from, *to, *talk);
+  }
+
+  PartId add_request_sender(PartId producer) {
+    add_part(request_sender_of(draft_.parts[index(producer)]), 1, index(producer));
+    board_.parts.back().requester = producer;
+    return PartId{static_cast<std::uint16_t>(board_.parts.size() - 1)};
   }
 
   void add_link(std::size_t at, PartId from, PartId to, Talk talk) {
@@ -185,32 +207,16 @@ class BoardMaker {
     // Without an answer a statement would wait for ever: whatever the protocol, its connection is lost.
     link.to_store = board_.parts[index(link.server)].role == Role::store;
     link.loses_one_alone = draft.protocol->loses_one_alone && !link.to_store;
-    if (serves) link.queue = queue_of(from, draft.queue, id);
+    link.connection = id;
+    link.carries_requests = board_.parts[index(from)].sends_requests();
+    if (serves) ++board_.parts[index(to)].inputs;
     board_.links.push_back(link);
     board_.parts[index(from)].links.push_back(id);
     board_.parts[index(to)].links.push_back(id);
   }
 
-  // Consumers that name one queue compete for its messages; each queue has a copy of all.
-  QueueId queue_of(PartId broker, const std::string& name, LinkId consumer) {
-    const auto found =
-        std::find_if(board_.queues.begin(), board_.queues.end(),
-                     [&](const BrokerQueue& queue) { return queue.broker == broker && queue.name == name; });
-    const QueueId id{static_cast<std::uint8_t>(found - board_.queues.begin())};
-    if (found == board_.queues.end()) {
-      if (board_.queues.size() == kMostQueues) {
-        complain("links", "names more than 200 queues");
-        return QueueId{};
-      }
-      board_.queues.push_back({.broker = broker, .name = name, .consumers = {}, .fed_by = {}});
-      board_.parts[index(broker)].queues.push_back(id);
-    }
-    board_.queues[index(id)].consumers.push_back(consumer);
-    return id;
-  }
-
   // One that can be called is, where a handler links to it and no broker does. And the order of links in the
-  // file decides nothing: first those to brokers, of a consumer the one that it takes from.
+  // file decides nothing: first those to brokers, of a consumer those that it takes from.
   void assign_roles() {
     for (Part& part : board_.parts) {
       const PartId id{static_cast<std::uint16_t>(&part - board_.parts.data())};
@@ -244,14 +250,20 @@ class BoardMaker {
       for (const auto& complaint : complaints) {
         if (complaint.where.empty() && !links_are_sound_) continue;  // it follows from a link told of already
         const std::string path = "board." + part.drafted;
-        complain(complaint.where.empty() ? path : path + "." + std::string(complaint.where),
-                 complaint.message);
+        complain(complaint.where.empty() ? path : path + "." + complaint.where, complaint.message,
+                 complaint.unknown_name, complaint.known_names);
       }
     }
     const bool asks = std::any_of(board_.parts.begin(), board_.parts.end(),
                                   [](const Part& part) { return part.role == Role::publisher; });
     if (!asks && !board_.parts.empty())
       complain("board", "has no part of kind `producer`, so it has no jobs");
+  }
+
+  void wire_up() {
+    const Wiring wiring = lay_out_routes(board_, problems_);
+    if (problems_.empty()) lay_out_subscribers(board_, wiring, problems_);
+    if (problems_.empty()) check_subscribers(board_, problems_);
   }
 
   // Publishers first: how many jobs there are decides how long a record is.
@@ -269,6 +281,9 @@ class BoardMaker {
     }
     group_entities(board_, problems_);
     if (!problems_.empty()) return;
+    if (board_.cases.size() > kMostCases) return complain("board", "has more than 200 cases");
+    board_.courses_at = board_.record_rows;
+    if (board_.has_services) board_.record_rows += board_.jobs;
     board_.offsets_at = board_.record_rows;
     if (board_.stores_offsets) board_.record_rows += board_.partitions;
     resolve_effect_names(board_, problems_);
@@ -276,8 +291,17 @@ class BoardMaker {
     if (problems_.empty()) lay_out_orders(board_, problems_);
     if (board_.jobs > kMostJobs) complain("board", "has more than 100,000,000 jobs");
     if (board_.most_effects > kMostEffectsOfJob) complain("board", "has more than 200 effects per job");
+    if (board_.has_services) estimate_events();
     board_.outcomes = draft_.outcomes;
     if (problems_.empty()) lay_out_end_rules(board_, problems_);
+  }
+
+  void estimate_events() {
+    constexpr std::uint64_t kOfDelivery = 12, kOfStep = 5;
+    for (const Subscriber& each : board_.subscribers) {
+      const std::size_t steps = board_.handlers[index(each.handlers.front())].handler_steps;
+      board_.events_of_job += each.routes.size() * (kOfDelivery + kOfStep * steps);
+    }
   }
 
   void add_faults() {
@@ -288,6 +312,7 @@ class BoardMaker {
       std::vector<FaultKind::Complaint> complaints;
       fault.kind->compile(board_, fault, complaints);
       check_window(fault.select, complaints);
+      if (complaints.empty()) resolve_selector(board_, fault, complaints);
       for (const auto& complaint : complaints) {
         const std::string path = "faults." + std::to_string(at);
         problems_.push_back({complaint.where.empty() ? path : path + "." + std::string(complaint.where),
@@ -358,8 +383,38 @@ Duration find_duration(const Part& part, std::string_view name) {
   return std::holds_alternative<Duration>(value) ? std::get<Duration>(value) : kEndless;
 }
 
-const Part& Board::record_keeper(const Part& consumer) const {
-  for (const BoardStep& step : consumer.steps) {
+const BoardHandler& Board::handler_of(QueueId queue, RouteId route, PartId part) const {
+  const SubscriberId subscriber = routes[index(route)].subscriber_in(queue);
+  for (const BoardHandler& own :
+       part == kNoPart ? std::span<const BoardHandler>() : handlers_of(parts[index(part)])) {
+    if (own.subscriber != subscriber) continue;
+    const auto is_from_queue = [&](LinkId link) { return links[index(link)].queue == queue; };
+    if (const auto link = std::ranges::find_if(own.inputs, is_from_queue); link != own.inputs.end())
+      return handler_of(links[index(*link)], route);
+  }
+  return handler_of(links[index(queues[index(queue)].consumers.front())], route);
+}
+
+const BoardHandler* Board::handler_at(const FaultPoint& point) const {
+  if (!point.has_delivery()) return nullptr;
+  return &handler_of(QueueId{point.queue}, point.route,
+                     is_of_link(point.question) ? links[point.place].client : PartId{point.place});
+}
+
+const BoardHandler* Board::handler_at(const Entry& entry) const {
+  return entry.message == kNoMessage ? nullptr : &handler_of(entry.queue, entry.route, entry.part);
+}
+
+LinkId Board::link_between(const Part& client, PartId server, Talk talk) const {
+  for (const LinkId id : client.links) {
+    if (links[index(id)].server == server && links[index(id)].talk == talk) return id;
+  }
+  return kNoLink;
+}
+
+const Part& Board::record_keeper(const BoardHandler& handler) const {
+  const Part& consumer = part_of(handler);
+  for (const BoardStep& step : handler.steps) {
     if (step.role == StepRole::records && step.link != kNoLink)
       return parts[index(links[index(step.link)].server)];
   }

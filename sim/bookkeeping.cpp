@@ -29,7 +29,9 @@ class Books {
 void check_messages(const State& state, MessageSums sums, Books& books) {
   for (const MessageRow& row : state.messages) sums.add(row);
   const Counters& counters = state.counters;
-  books.must_equal(counters.held, sums[MessageState::ready] + sums[MessageState::unsettled], "messages held");
+  books.must_equal(counters.held,
+                   sums[MessageState::delayed] + sums[MessageState::ready] + sums[MessageState::unsettled],
+                   "messages held");
   books.must_equal(counters.dead_lettered, sums[MessageState::dead_lettered], "messages dead-lettered");
   books.must_equal(counters.dropped, sums[MessageState::dropped], "messages dropped");
   books.must_equal(counters.lost_in_crash, sums[MessageState::lost_in_crash], "messages lost in a crash");

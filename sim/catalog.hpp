@@ -53,12 +53,16 @@ enum class ParamType : std::uint8_t {
   rate,         // std::int64_t millionths per second
   steps,        // Handler: a list that may be empty, and never a preset
   integer,      // std::int64_t, which may be negative
+  topic,        // std::string: `name` or `name/type`; empty: none
+  cases,        // std::vector<std::string>: names that differ
+  handlers,     // std::vector<NamedHandler>
 };
 
 // A value on its way between text and a typed struct. monostate: not set, the rule of ParamSpec::unset
 // applies.
-using Value = std::variant<std::monostate, bool, std::int64_t, Duration, Delay, std::string_view, Arrivals,
-                           Handler, SharedList<Duration>>;
+using Value =
+    std::variant<std::monostate, bool, std::int64_t, Duration, Delay, std::string_view, Arrivals, Handler,
+                 SharedList<Duration>, std::vector<std::string>, std::vector<NamedHandler>>;
 
 class Board;
 
@@ -79,7 +83,7 @@ struct ParamSpec {
   std::string_view unset{};        // what holds when it is not set and there is no fixed default
   std::string_view endless{};      // the word for "no limit" where one is allowed: unlimited, never
   bool may_name_producer = false;  // a count that can be the name of a producer instead, as a string_view
-  bool may_be_list = false;        // a name of a step that can also be a list of names
+  bool may_be_list = false;        // a name that can also be a list of names
   std::span<const std::string_view> choices{};  // of a choice
   bool required = false;
   bool makes_bigger = false;  // more of it is a bigger part, which is what money buys: sizes, workers

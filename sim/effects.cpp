@@ -18,7 +18,7 @@ inline void count_required(State& state, JobId job) {
   state.counters.last_applied_place = static_cast<std::uint32_t>(row.place);
 }
 
-// What a job with a status is owed changes with its transitions, so the job is judged again after each write.
+// What a job is owed can depend on its status and its case, so it is judged again after each write.
 void recount_missing(Simulation& simulation, JobId job) {
   std::uint8_t& missing = simulation.state().jobs[index(job)].missing;
   const bool is_applied = end_of(simulation, job).is_applied;
@@ -29,7 +29,7 @@ void recount_missing(Simulation& simulation, JobId job) {
 
 // Must be called when the effect has begun or ceased to stand.
 void count_change(Simulation& simulation, JobId job, const Effect& effect, bool stands) {
-  if (simulation.board().has_statuses) {
+  if (simulation.board().judges_each_write) {
     recount_missing(simulation, job);
   } else if (effect.is_required) {
     stands ? count_required(simulation.state(), job) : void(++simulation.state().jobs[index(job)].missing);
@@ -50,9 +50,10 @@ struct EffectWrite {
   void note(What what) const { entry = simulation.note_of(what, part, delivery, entry, step.effect); }
   [[nodiscard]] const Effect& effect() const { return simulation.board().effects_of(job)[step.effect]; }
   [[nodiscard]] UndoRow& undo_row() const { return state.undos[simulation.effect_place(job, step.effect)]; }
-  [[nodiscard]] QueueId recovery_queue() const {
-    const QueueId queue = state.messages[index(state.deliveries[delivery].message)].queue;
-    return simulation.board().queues[index(queue)].is_for_recovery ? queue : UndoRow::kUnscheduled;
+  [[nodiscard]] SubscriberId recovery() const {
+    const BoardHandler& handler = simulation.handler_of(state.deliveries[delivery]);
+    return simulation.board().subscriber_of(handler).is_for_recovery ? handler.subscriber
+                                                                     : UndoRow::kUnscheduled;
   }
 
   [[gnu::always_inline]] void count(EffectRow& applied, bool is_first) const {
@@ -128,7 +129,7 @@ struct EffectWrite {
     UndoRow& row = write.undo_row();
     row.stands = !stood;
     row.is_declined = false;
-    if (simulation.board().has_obligations) row.changed_by = write.recovery_queue();
+    if (simulation.board().has_obligations) row.changed_by = write.recovery();
     if (row.stands && row.cancelled > 0) ++row.redone;
   }
   count_change(simulation, write.job, write.effect(), !stood);

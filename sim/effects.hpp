@@ -29,9 +29,9 @@ struct UndoRow {                // one for each job and effect
   bool stands = false;
   bool is_declined = false;  // a test of `enough` on this total has failed since it was last applied
 
-  // The recovery queue whose handler last changed `stands`. It is only kept on a board with obligations.
-  static constexpr QueueId kUnscheduled{0xFF};
-  QueueId changed_by = kUnscheduled;
+  // The recovery subscriber that last changed `stands`. It is only kept on a board with obligations.
+  static constexpr SubscriberId kUnscheduled{0xFF};
+  SubscriberId changed_by = kUnscheduled;
 
   void hash(StateHasher& to) const {
     to.add(stands, is_declined, cancelled > 0, surplus > 0, changed_by);

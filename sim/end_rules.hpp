@@ -4,6 +4,7 @@
 
 #include <bitset>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,7 +15,7 @@ namespace ackboard {
 
 inline constexpr std::size_t kMostEffectsOfJob = 200, kMostOutcomes = 64;
 
-// Bit i is the effect at place i of Part::effects.
+// Bit i is the effect at place i of JobGroup::effects.
 using EffectSet = std::bitset<kMostEffectsOfJob>;
 
 // One member of a scenario's "outcomes".
@@ -28,9 +29,9 @@ inline constexpr std::size_t kMostTransitions = 32;
 
 // The handlers of jobs that have a status, reduced to what decides which effects a job is owed.
 struct StatusRules {
-  // A status that the handler or the `on_giving_up` of one queue writes.
+  // A status that the handler or the `on_giving_up` of one subscriber writes.
   struct Transition {
-    QueueId queue{};
+    SubscriberId subscriber{};
     std::uint8_t status = 0;
     bool is_giving_up = false;
     friend bool operator==(const Transition&, const Transition&) = default;
@@ -41,11 +42,11 @@ struct StatusRules {
     EffectSet from{};               // the statuses that a transition's guard matches
     EffectSet needs{}, excludes{};  // by its `if` and `unless`
     std::optional<bool> needs_enough{};
-    std::vector<QueueId> feeds{};
+    std::vector<SubscriberId> feeds{};
   };
   // A handler or an `on_giving_up`. A guard stands before the writes that it would roll back.
   struct Flow {
-    QueueId queue{};
+    SubscriberId subscriber{};
     bool is_handler = true;
     std::vector<Step> steps{};
   };
@@ -54,18 +55,18 @@ struct StatusRules {
   std::uint8_t first = 0;  // kFirstStatus
   std::vector<Transition> transitions;
   std::vector<Flow> flows;
-  std::vector<QueueId> entries;  // the queues that the producers feed
+  std::vector<SubscriberId> entries;  // those that the producers feed
 };
 
-// The rules for the jobs that enter the board at one broker.
+// The rules for the jobs of one case that enter the board at one route.
 struct EndRules {
   struct Allowed {
     std::size_t outcome = 0;  // in Board::outcomes
     EffectSet effects;
   };
-  // Once the scheduled handler of this queue has changed one of a job's effects, it owes the job the rest.
+  // Once this scheduled subscriber has changed one of a job's effects, it owes the job the rest.
   struct Obligation {
-    QueueId queue{};
+    SubscriberId subscriber{};
     EffectSet may_apply, may_undo;    // by any of its steps
     EffectSet must_apply, must_undo;  // by its unconditional steps, and by those downstream
   };
@@ -74,7 +75,11 @@ struct EndRules {
     EffectSet if_enough, unless_enough;
   };
 
-  EffectSet required;                   // see Effect::is_required
+  PartId producer{};                    // the first one with these rules
+  std::string job_case{};               // empty if the producer has no cases
+  std::vector<RouteId> entries;         // of the job's first message, and then of its later ones
+  EffectSet reachable;                  // also by a recovery
+  EffectSet required;                   // reachable without a recovery, and not spared
   EffectSet listed;                     // by some outcome
   EffectSet unconditional;              // reached from the producers without a condition
   std::vector<Allowed> allowed;         // empty if no outcome is about these jobs
@@ -82,9 +87,21 @@ struct EndRules {
   std::vector<Exclusion> exclusions;
   StatusRules statuses;
 
+  // These come from the walk of one job without faults (parts/case_walk.hpp). Only a board of services has
+  // them.
+  bool is_walked = false;
+  EffectSet end;     // stand after the walk
+  EffectSet undone;  // by the walk, if the group has several cases
+  EffectSet spared;  // only other cases have them, or this case undoes them
+
+  EffectSet optional;  // only a recovery or a declined job has them
+
+  std::size_t choices = 0;  // the allowed outcomes, of which those that are the ends of cases count as one
+
   // Whether a job that has all required effects is always right.
   [[nodiscard]] bool is_plain() const {
-    return allowed.empty() && obligations.empty() && exclusions.empty() && statuses.all.none();
+    return allowed.empty() && obligations.empty() && exclusions.empty() && statuses.all.none() &&
+           spared.none();
   }
 };
 

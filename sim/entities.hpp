@@ -29,7 +29,7 @@ void for_each_writer(const Board& board, const EntityColumn& column, std::uint32
                      bool Effect::*property, Visit visit) {
   for (const auto& [producer, effect] : column.writers) {
     const Part& users = board.parts[index(producer)];
-    if (!(board.effects_of(users)[effect].*property)) continue;
+    if (!(board.effects_of_source(users)[effect].*property)) continue;
     for (std::uint32_t at = entity; at < users.jobs; at += users.entities)
       visit(JobId{static_cast<std::uint32_t>(users.first_job) + at}, effect);
   }

@@ -156,6 +156,9 @@ std::span<const EventKind> event_kinds() {
       {What::status_unmatched, "status_unmatched", "found another status, so its guard matched no row",
        warning},
       {What::error_ignored, "error_ignored", "logged the error and went on", warning, kEndsStep},
+      {What::delayed, "delayed", "holds it back for its delay", routine},
+      {What::delay_ended, "delay_ended", "queued it after its delay", routine},
+      {What::not_subscribed, "not_subscribed", "dropped it, because no handler takes its topic", routine},
   };
   static_assert(are_complete_and_in_order(kKinds), "Each What needs one row, in the order of the numbers.");
   static const std::vector<EventKind> kinds = [] {

@@ -102,7 +102,7 @@ enum class What : std::uint8_t {
   condition_met = 86,   // see condition_detail()
   step_skipped = 87,    // a condition was not met
   declined = 88,        // the total that the attempt read is not enough; `detail`: the effect
-  giving_up = 89,       // `on_giving_up` begins; `detail`: its place in Part::steps
+  giving_up = 89,       // `on_giving_up` begins; `detail`: its place in BoardHandler::steps
   undone = 90,          // one application is cancelled; `detail`: the effect
   undone_again = 91,    // an undo with nothing to cancel, which is a duplicate; `detail`: the effect
   total_read = 92,      // `detail`: the effect
@@ -115,12 +115,16 @@ enum class What : std::uint8_t {
   selected = 99,           // by a scan
   scans_futile = 100,      // scans would select the same jobs without end, so the simulation leaves them out
   arrived = 101,           // the job is now the newest version of its entity; see Board::tracks_arrivals
-  fetched = 102,           // `detail`: the step's place in Part::steps
+  fetched = 102,           // `detail`: the step's place in BoardHandler::steps
   waived = 103,            // the `applied` after this entry changes nothing; `detail`: the effect
   applied_late = 104,      // a waived effect was applied after all; `detail`: the effect
   status_unmatched = 105,  // the guard of a `status` step matched no row; `detail`: the status that it found
-  error_ignored = 106,     // the handler goes on after a failed request; `detail`: its place in Part::steps
-  end_of_built_in,         // not an event; stays last
+  error_ignored =
+      106,        // the handler goes on after a failed request; `detail`: its place in BoardHandler::steps
+  delayed = 107,  // the broker holds the message back, before it joins its queue
+  delay_ended = 108,
+  not_subscribed = 109,  // no handler takes this topic, so the broker confirms and drops the message
+  end_of_built_in,       // not an event; stays last
 };
 
 enum class SendFailure : std::uint8_t {
@@ -169,16 +173,18 @@ struct Entry {
   std::uint32_t delivery = 0;  // from 1; 0: none
   EntryId cause = kNoEntry;    // the entry that led to this one; not part of the fingerprint
   EntryId kept_by = kNoEntry;  // what kept it from ending well: why there was no answer, why a lease ended
+  RouteId route{};             // of its message or publish; not part of the fingerprint
+  QueueId queue{};             // of its message; not part of the fingerprint
 };
 
-// What `detail` says. Of applied, applied_again and effect_done: which effect of its broker's jobs, from 0.
+// What `detail` says. Of applied, applied_again and effect_done: which effect of the job's group, from 0.
 // Of crashed: where. Of sent, and of all that concerns a connection: the link, if there are not more than
 // 255. Of asked_again: how, as bits (kNewId).
 inline constexpr std::uint8_t link_detail(LinkId link) {
   return static_cast<std::uint8_t>(index(link) < 255 ? index(link) : 255);
 }
-// Of condition_met and step_skipped: the condition's place in Part::steps, and how far its step lies beyond
-// that.
+// Of condition_met and step_skipped: the condition's place in BoardHandler::steps, and how far its step lies
+// beyond that.
 constexpr std::uint8_t condition_detail(std::size_t place, std::size_t guarded) {
   return static_cast<std::uint8_t>(place + 32 * (guarded - place));
 }

@@ -24,7 +24,7 @@ enum class Signal : std::uint8_t {
   batch_due,               // consumer: all that came at this instant is there
   renewal_due,             // consumer: it asks for more time; number: which process of it
   partitions_move,         // consumer: the group divides its partitions anew; number: which process of it
-  commit_due,              // consumer: it commits positions by itself; number: as above
+  commit_due,              // consumer: it commits the positions of that link by itself; number: as above
   poll_overdue,            // consumer: subject is an attempt that keeps it from asking for more
   heartbeats_overdue,      // consumer: the same, and from sending heartbeats over that link
   invocation_overdue,      // consumer: subject is an attempt that has reached the timeout
@@ -42,6 +42,8 @@ enum class Signal : std::uint8_t {
   message_expires,         // broker: the first message that waits may be too old
   dead_letters_back,       // broker: a redrive; subject is a fault of the board, or kNone for `redrive_every`
   scan_due,                // scheduler
+  delay_over,              // broker: subject is a message that joins its queue now
+  later_message_due,       // users: subject is a job of the producer that they follow
 
   // From here on the same for every kind of part (wire.cpp).
   connected,             // the client of a link: its connection is up again

@@ -53,13 +53,14 @@ std::string_view name_of(Handled handled) {
 }
 
 std::string_view effect_of_call(const Board& board, const FaultPoint& point) {
-  for (const LinkId link : board.queues[point.queue].consumers) {
-    const Part& worker = board.parts[index(board.links[index(link)].client)];
-    if (point.step >= worker.steps.size()) continue;
-    const BoardStep& step = worker.steps[point.step];
+  const SubscriberId subscriber = board.subscriber_at(point);
+  for (const HandlerId id : board.subscribers[index(subscriber)].handlers) {
+    const BoardHandler& handler = board.handlers[index(id)];
+    if (point.step >= handler.steps.size()) continue;
+    const BoardStep& step = handler.steps[point.step];
     if (step.role == StepRole::calls && !step.undoes &&
         index(board.links[index(step.link)].server) == point.place)
-      return board.effects_of(worker)[step.effect].name;
+      return board.effects_of(handler)[step.effect].name;
   }
   return {};
 }
@@ -75,7 +76,16 @@ std::string_view effect_of_call(const Board& board, const FaultPoint& point) {
   return asked == point;
 }
 
-void Selector::name_exactly(const FaultPoint& point) {
+bool Fault::has_names_of(const Board& board, const FaultPoint& point) const {
+  if (!select.topic.empty() && (point.job == kNoJob || !routes[index(point.route)])) return false;
+  return select.handler.empty() || (point.has_delivery() && subscribers[index(board.subscriber_at(point))]);
+}
+
+void Selector::name_exactly(const Board& board, const FaultPoint& point) {
+  const BoardHandler* const taker = board.handler_at(point);
+  if (taker != nullptr) handler = taker->name();
+  if (taker == nullptr || handler.empty() || board.subscriber_of(*taker).routes.size() > 1)
+    topic = board.routes[index(point.route)].topic;
   job = job_number(point.job);
   message = point.copy;
   if (point.number != 0) delivery = point.number;
@@ -83,7 +93,8 @@ void Selector::name_exactly(const FaultPoint& point) {
 }
 
 bool Selector::selects() const {
-  return job || every || delivery || message || request || nth || from || to || probability;
+  return job || every || delivery || message || request || nth || from || to || probability ||
+         !handler.empty() || !topic.empty();
 }
 
 bool Selector::matches(const FaultPoint& point, Time now) const {
@@ -103,7 +114,8 @@ bool Selector::matches(const FaultPoint& point, Time now) const {
 
 std::string Selector::points() const {
   // By this binding no member that is added can be forgotten here.
-  const auto& [a_job, each, of_message, of_job, of_call, n, begin, end, chance, is_optional] = *this;
+  const auto& [a_job, each, of_message, of_job, of_call, n, begin, end, chance, is_optional, a_handler,
+               a_topic] = *this;
   (void)is_optional;  // it selects nothing
   static_cast<void>(chance);
   std::string text;
@@ -113,6 +125,8 @@ std::string Selector::points() const {
   for (const auto* moment : {&begin, &end})
     text += (*moment ? std::to_string((*moment)->count()) : "-") + ' ';
   if (of_call) text += "request " + std::to_string(*of_call) + ' ';
+  if (!a_handler.empty()) text += "handler " + a_handler + ' ';
+  if (!a_topic.empty()) text += "topic " + a_topic + ' ';
   return text;
 }
 

@@ -19,6 +19,7 @@
 #include "sim/entry.hpp"
 #include "sim/event.hpp"
 #include "sim/ids.hpp"
+#include "sim/routes.hpp"
 #include "sim/sentence.hpp"
 #include "sim/time.hpp"
 
@@ -90,6 +91,8 @@ struct FaultPoint {
   std::uint32_t copy;    // which message of the job, from 1; of a publish, which publish
   std::uint32_t number;  // which delivery of that message, from 1; 0 for publishes and confirms; of what
                          // concerns a connection, which session of it
+  RouteId route{};       // of a message or a publish; `copy` counts within it
+  [[nodiscard]] bool has_delivery() const { return job != kNoJob && number != 0; }
   friend bool operator==(const FaultPoint&, const FaultPoint&) = default;
 };
 
@@ -153,13 +156,15 @@ struct Selector {
   std::optional<Duration> from, to;     // [from, to) since the start
   std::optional<std::int64_t> probability;  // in billionths, drawn for each point
   bool optional = false;                    // it may hit nothing; see idle_faults() in report.hpp
+  std::string handler{}, topic{};           // see Fault::subscribers and Fault::routes
+
   static constexpr std::int64_t kAny = INT64_MAX;
 
-  // Selects this point by its job, message and delivery.
-  void name_exactly(const FaultPoint& point);
+  // Selects this point by its job, topic, handler, message and delivery.
+  void name_exactly(const Board& board, const FaultPoint& point);
   // True if something is stated.
   [[nodiscard]] bool selects() const;
-  // All but nth and probability, which need a state and a draw.
+  // All but nth and probability, which need a state and a draw, and the names, which need a board.
   [[nodiscard]] bool matches(const FaultPoint& point, Time now) const;
   // All but the probability as a text, which keys its draws.
   [[nodiscard]] std::string points() const;
@@ -177,7 +182,9 @@ struct Fault {
   bool covers_replicas = false;     // `place` stands for all replicas of its part
   std::string effect;               // if not empty, it hits only the calls that apply this effect
   Selector select;
-  Time at = kNever;  // of a moment
+  SubscriberSet subscribers{};  // those that have a handler with the selector's name
+  RouteSet routes{};            // those with the selector's topic
+  Time at = kNever;             // of a moment
   // How long: until what crashed is up again; how much longer something takes; until the user asks again;
   // until a link is mended.
   Duration amount{};
@@ -185,6 +192,9 @@ struct Fault {
   std::uint8_t how = 0;         // which of its ways, as its kind has them
   std::uint64_t name_hash = 0;  // keys the draws of `probability`
   static constexpr std::uint16_t kAnyPlace = 0xFFFF;
+
+  // Whether the point has the selector's `handler` and `topic`.
+  [[nodiscard]] bool has_names_of(const Board& board, const FaultPoint& point) const;
 };
 
 // Fault::how.
@@ -223,6 +233,9 @@ struct FaultKind {
   Signal at_moment = Signal::crash;  // what comes where it names a moment
   bool is_of_link = false;           // and that comes to a link; else to a part
 };
+
+// Fills Fault::subscribers and Fault::routes, after FaultKind::compile.
+void resolve_selector(const Board& board, Fault& fault, std::vector<FaultKind::Complaint>& complaints);
 
 std::span<const FaultKind* const> fault_kinds();
 std::span<const FaultKind* const> searched_fault_kinds();

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "sim/parts/broker.hpp"
-#include "sim/parts/consumer.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -36,10 +35,8 @@ std::uint32_t first_referenced_delivery(const Simulation& simulation) {
     if (row.is_open) keep(row.delivery);
   }
   for (const WaitingRow& row : state.waiting) keep_call(row.call);
-  for (const Link& link : simulation.board().links) {
-    if (link.talk != Talk::consuming) continue;
-    const auto& consumer = simulation.part_state<ConsumerState>(link.client);
-    if (consumer.kept > 0) keep(consumer.last_kept);
+  for (const LinkRow& link : state.links) {
+    if (link.kept > 0) keep(link.last_kept);
   }
   return first;
 }

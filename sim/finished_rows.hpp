@@ -15,7 +15,7 @@ class Board;
 bool reopens_deliveries(const Board& board);
 
 struct MessageSums {
-  std::array<std::uint64_t, 6> by_state{};  // by MessageState
+  std::array<std::uint64_t, 7> by_state{};  // by MessageState
   std::uint64_t deliveries = 0, redeliveries = 0;
 
   void add(const MessageRow& row) {

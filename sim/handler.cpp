@@ -1,6 +1,7 @@
 #include "sim/handler.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <expected>
 
 #include "sim/stores/store_kind.hpp"
@@ -67,18 +68,20 @@ std::expected<void, const char*> check_step_options(std::span<const HandlerStep>
   });
   if (step.kind->sets_status && step.name.empty())
     return std::unexpected(R"({1} needs "becomes", the status that it writes)");
-  if (!step.if_true.empty() && step.if_true == step.unless)
+  if (step.if_true.size() + step.unless.size() > kMostConditions)
+    return std::unexpected("{1} has more than 7 conditions");
+  if (std::ranges::find_first_of(step.if_true, step.unless) != step.if_true.end())
     return std::unexpected(R"({1} has the same "if" and "unless", so it never runs)");
   if (!step.undoes.empty() && !step.name.empty())
     return std::unexpected(
         R"({1} has both "undoes" and "name"; an undo applies no effect of its own, so remove "name")");
   if (!step.undoes.empty() && step.only_if_newer)
     return std::unexpected(R"({1} has both "undoes" and "only_if"; an undo writes no version)");
-  if (!step.undoes.empty() && step.undoes == step.unless)
+  if (!step.undoes.empty() && step.runs_unless(step.undoes))
     return std::unexpected("{1} runs only when there is nothing to undo; use \"if\"");
   if (step.adds_to_read && step.kind->role == StepRole::calls)
     return std::unexpected("{1} has `add_to_read`, but only an `effect` has a total");
-  if (!has_read && (step.if_true == kEnough || step.unless == kEnough))
+  if (!has_read && (step.runs_if(kEnough) || step.runs_unless(kEnough)))
     return std::unexpected("{1} tests `enough`, which needs a `read` step before it");
   if (!is_in_transaction && (step.locks || step.kind->role == StepRole::stores_offset))
     return std::unexpected(
@@ -110,6 +113,33 @@ bool is_effect_name(std::string_view name) {
   return !name.empty() && name.size() <= 40 && name.find_first_not_of(kAllowed) == std::string_view::npos &&
          kEnds.find(name.front()) != std::string_view::npos &&
          kEnds.find(name.back()) != std::string_view::npos;
+}
+
+bool is_topic(std::string_view text) {
+  const auto is_allowed = [](unsigned char each) {
+    return std::isalnum(each) != 0 || std::string_view("_-.:/").contains(static_cast<char>(each));
+  };
+  return !text.empty() && text.size() <= 200 && text.front() != '/' && text.back() != '/' &&
+         std::ranges::all_of(text, is_allowed);
+}
+
+std::string NamedHandler::path(bool is_giving_up) const {
+  const std::string key = is_giving_up ? "on_giving_up" : "handler";
+  if (name.empty()) return key;
+  return is_object || is_giving_up ? "handlers." + name + '.' + key : "handlers." + name;
+}
+
+// `shop/OrderPaid` becomes `shop_orderpaid`. A long name keeps its end, which has the type.
+std::string NamedHandler::effect_name() const {
+  std::string effect;
+  for (const char each :
+       std::string_view(name).substr(name.size() - std::min<std::size_t>(name.size(), 40))) {
+    const auto byte = static_cast<unsigned char>(each);
+    if (std::isalnum(byte) != 0) effect += static_cast<char>(std::tolower(byte));
+    if (std::isalnum(byte) == 0 && !effect.empty() && effect.back() != '_') effect += '_';
+  }
+  if (effect.ends_with('_')) effect.pop_back();
+  return effect;
 }
 
 std::span<const HandlerPreset> handler_presets() { return presets(); }

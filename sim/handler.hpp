@@ -4,6 +4,7 @@
 // The steps are declared in stores/; presets are lists that people know by a name.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -50,7 +51,9 @@ inline constexpr std::int64_t kUsualRequests = 3;
 inline constexpr Duration kUsualTimeout = 10s;
 
 inline constexpr std::size_t kMostStepOptions = 4;
-inline constexpr std::size_t kMostSteps = 32;  // bits of TransactionRow::pending_effects
+inline constexpr std::size_t kMostSteps = 32;      // bits of TransactionRow::pending_effects
+inline constexpr std::size_t kMostConditions = 7;  // of one step; see condition_detail()
+inline constexpr std::size_t kMostHandlers = 100;  // of one worker
 
 // The conditions that name no effect.
 inline constexpr std::string_view kRedelivered = "redelivered", kEnough = "enough", kNewer = "newer";
@@ -78,12 +81,20 @@ struct HandlerStep {
   bool only_if_newer = false;             // a `set` effect does not overwrite a newer version of its entity
   std::string required{};                 // an effect of the same job that must be committed first
   std::optional<IfMissing> if_missing{};  // not set: the handler fails
-  std::string if_true{}, unless{};        // an effect's name, kRedelivered, kEnough or kNewer
-  std::string undoes{};                   // the effect that the step cancels
-  bool adds_to_read = false;              // it writes the total that the attempt read, plus the amount
-  bool locks = false;                     // a `read` keeps its row until the transaction ends
+  // Names of effects or cases, kRedelivered, kEnough or kNewer. The step runs if all of `if_true` are true,
+  // and none of `unless` is.
+  std::vector<std::string> if_true{}, unless{};
+  std::string undoes{};             // the effect that the step cancels
+  bool adds_to_read = false;        // it writes the total that the attempt read, plus the amount
+  bool locks = false;               // a `read` keeps its row until the transaction ends
   std::vector<std::string> from{};  // the guard of a `status` step, whose `name` is the status that it writes
 
+  std::string topic{};              // of a publish
+  std::optional<Duration> delay{};  // of a publish; not set: the broker's
+
+  [[nodiscard]] bool runs_if(std::string_view word) const { return std::ranges::contains(if_true, word); }
+  [[nodiscard]] bool runs_unless(std::string_view word) const { return std::ranges::contains(unless, word); }
+  [[nodiscard]] bool is_conditional() const { return !if_true.empty() || !unless.empty(); }
   friend bool operator==(const HandlerStep&, const HandlerStep&) = default;
 };
 
@@ -95,6 +106,29 @@ struct Handler {
   std::vector<HandlerStep> steps;
   friend bool operator==(const Handler&, const Handler&) = default;
 };
+
+// A member of a worker's `handlers`. Without a name, it is the worker's `handler` and `on_giving_up`, which
+// take every message.
+struct NamedHandler {
+  std::string name;
+  Handler handler, on_giving_up{};
+  std::vector<std::string> topics{};  // empty: its name
+  std::string queue{};                // its subscription; empty: that of the link, or the worker's name
+  bool is_object = false;             // the file has its steps under the key `handler`
+
+  [[nodiscard]] std::span<const std::string> taken_topics() const {
+    return topics.empty() && !name.empty() ? std::span(&name, 1) : std::span(topics);
+  }
+  [[nodiscard]] const Handler& list(bool is_giving_up) const { return is_giving_up ? on_giving_up : handler; }
+  // The dotted path from the worker to one of the two lists, such as `handlers.place.on_giving_up`.
+  [[nodiscard]] std::string path(bool is_giving_up = false) const;
+  // The name of an `effect` step that states none. It is empty for a handler without a name.
+  [[nodiscard]] std::string effect_name() const;
+  friend bool operator==(const NamedHandler&, const NamedHandler&) = default;
+};
+
+// Whether the text is `name` or `name/type`, in up to 200 letters, digits and `_ - . : /`.
+bool is_topic(std::string_view text);
 
 struct HandlerPreset {
   std::string_view name;

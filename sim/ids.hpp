@@ -9,7 +9,12 @@ namespace ackboard {
 enum class PartId : std::uint16_t {};
 enum class LinkId : std::uint16_t {};
 enum class QueueId : std::uint8_t {};  // of all brokers
-enum class JobId : std::uint32_t {};   // from 0; people count from 1 (see job_number)
+enum class RouteId : std::uint8_t {};  // see routes.hpp
+enum class SubscriberId : std::uint8_t {};
+enum class DestinationId : std::uint16_t {};
+enum class HandlerId : std::uint16_t {};  // of all consumers
+enum class GroupId : std::uint8_t {};     // see JobGroup
+enum class JobId : std::uint32_t {};      // from 0; people count from 1 (see job_number)
 // One asking for a job, published until it is confirmed or given up. The first of each job has the number of
 // the job.
 enum class SubmissionId : std::uint32_t {};
@@ -19,6 +24,7 @@ enum class EntryId : std::uint32_t {};     // of the trace, from 1
 
 inline constexpr PartId kNoPart{0xFFFF};
 inline constexpr LinkId kNoLink{0xFFFF};
+inline constexpr DestinationId kNoDestination{0xFFFF};
 inline constexpr JobId kNoJob{0xFFFFFFFF};
 inline constexpr MessageId kNoMessage{0xFFFFFFFF};
 inline constexpr DeliveryId kNoDelivery{0xFFFFFFFF};

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "sim/courses.hpp"
 #include "sim/owed_effects.hpp"
 #include "sim/simulation.hpp"
 #include "sim/waivers.hpp"
@@ -97,8 +98,8 @@ std::uint32_t binding_transitions(const EndRules& rules, const JobEffects& job) 
         rules.required[end.status])
       continue;
     for (std::size_t at = 0; at < all.size(); ++at) {
-      const bool is_given_up = end.is_giving_up && all[at].queue == end.queue;
-      const bool is_taken_over = all[at].queue != end.queue && !rules.listed[all[at].status];
+      const bool is_given_up = end.is_giving_up && all[at].subscriber == end.subscriber;
+      const bool is_taken_over = all[at].subscriber != end.subscriber && !rules.listed[all[at].status];
       if ((is_given_up || is_taken_over) && !all[at].is_giving_up && all[at].status != end.status)
         binding &= ~(1U << at);
     }
@@ -180,20 +181,74 @@ JobEnd end_with_outcomes(const Board& board, const EndRules& rules, const JobEff
   return end;
 }
 
+JobEnd end_by_rules(const Board& board, const EndRules& rules, const JobEffects& job) {
+  return rules.statuses.all.any() ? end_with_status(rules, job)
+         : rules.allowed.empty()  ? end_without_outcomes(rules, job)
+                                  : end_with_outcomes(board, rules, job);
+}
+
+bool ends_like_another_case(const Board& board, const EndRules& rules, const JobEffects& job) {
+  const JobGroup& group = board.groups[index(board.parts[index(rules.producer)].group)];
+  return std::ranges::any_of(group.end_rules, [&](const EndRules& other) {
+    return other.end != rules.end && other.end == (job.standing & ~(rules.optional & ~other.end));
+  });
+}
+
+// Holds the job to the end of its case. A recovery, or a total that is not enough, frees it from that end.
+JobEnd end_of_case(const Board& board, const EndRules& rules, JobEffects job) {
+  job.undone &= ~rules.spared;  // that is the case's own course, and no compensation
+  JobEnd end = end_by_rules(board, rules, job);
+  const EffectSet& statuses = rules.statuses.all;
+  const bool has_left_course =
+      job.had_recovery || job.is_declined || job.undone.any() || (job.applied & rules.optional).any();
+  const bool has_own_status = ((job.standing ^ rules.end) & statuses).none();
+  const bool has_outcomes = !rules.allowed.empty();
+  end.spared |= rules.spared & ~job.standing & ~end.missing;
+  // A job that has merely stopped on its way can look like a case with fewer effects.
+  const bool has_turned =
+      job.undone.any() || job.is_declined || !is_subset(job.standing & ~rules.optional, rules.required);
+  if (has_left_course && has_turned && !has_outcomes && ends_like_another_case(board, rules, job)) {
+    return {.is_undone = job.undone.any(),
+            .is_declined = job.is_declined,
+            .is_withdrawn = true,
+            .spared = ~job.standing};
+  }
+  if (statuses.any() && has_own_status && !has_left_course) {
+    end.missing |= rules.end & ~job.standing;
+    end.spared &= ~end.missing;
+  }
+  const EffectSet surplus = job.standing & ~job.waived & rules.spared & ~statuses;
+  const bool is_finished = end.missing.none() && end.not_undone.none();
+  if (!has_outcomes) {
+    end.surplus = surplus;
+    end.has_wrong_status = is_finished && !has_own_status && !has_left_course;
+    end.is_wrong = end.is_wrong || surplus.any() || end.has_wrong_status;
+  }
+  const bool has_own_end = has_own_status && surplus.none() && is_subset(rules.end, job.standing);
+  if (is_finished && has_own_end && !end.is_wrong && !has_left_course && rules.spared.any()) {
+    return {.outcome = end.outcome, .is_applied = true, .spared = end.spared};
+  }
+
+  const bool stays_applied = is_finished && surplus.none() && !end.has_wrong_status;
+  end.is_partial = end.is_partial || (end.is_applied && !is_finished);
+  end.is_withdrawn = (end.is_withdrawn || (end.is_applied && !stays_applied)) && is_finished && !end.is_wrong;
+  end.is_applied = end.is_applied && stays_applied;
+  return end;
+}
+
 }  // namespace
 
-void JobEffects::add_obligations(const EndRules& rules, std::size_t effect, QueueId changed_by) {
+void JobEffects::add_obligations(const EndRules& rules, std::size_t effect, SubscriberId changed_by) {
   for (const EndRules::Obligation& each : rules.obligations) {
-    if (each.queue != changed_by || !(standing[effect] ? each.may_apply : each.may_undo)[effect]) continue;
+    if (each.subscriber != changed_by || !(standing[effect] ? each.may_apply : each.may_undo)[effect])
+      continue;
     must_apply |= each.must_apply;
     must_undo |= each.must_undo;
   }
 }
 
 JobEnd end_of(const Board& board, const EndRules& rules, const JobEffects& job) {
-  JobEnd end = rules.statuses.all.any() ? end_with_status(rules, job)
-               : rules.allowed.empty()  ? end_without_outcomes(rules, job)
-                                        : end_with_outcomes(board, rules, job);
+  JobEnd end = rules.is_walked ? end_of_case(board, rules, job) : end_by_rules(board, rules, job);
   if (rules.allowed.empty() && !board.outcomes.empty()) judge_unmentioned_job(board, job, end);
   end.conflicting = conflicts_in(rules, job.standing & ~job.waived);
   if (end.conflicting.any()) {
@@ -203,11 +258,13 @@ JobEnd end_of(const Board& board, const EndRules& rules, const JobEffects& job) 
   return end;
 }
 
-JobEffects effects_in(const Simulation& simulation, const Part& origin, JobId job) {
+JobEffects effects_in(const Simulation& simulation, JobId job) {
   const State& state = simulation.state();
+  const std::size_t effects = simulation.board().effects_of(job).size();
   JobEffects found;
+  found.had_recovery = has_had_recovery(simulation, job);
   if (simulation.board().has_statuses) found.transitions = transitions_of(simulation, job);
-  for (std::size_t effect = 0; effect < origin.effects.size(); ++effect) {
+  for (std::size_t effect = 0; effect < effects; ++effect) {
     const std::size_t place = simulation.effect_place(job, effect);
     found.applied[effect] = state.effects[place].effects > 0;
     found.standing[effect] = simulation.stands(job, effect);
@@ -217,22 +274,30 @@ JobEffects effects_in(const Simulation& simulation, const Part& origin, JobId jo
     found.undone[effect] = row.cancelled > 0;
     found.is_declined = found.is_declined || row.is_declined;
     if (row.changed_by != UndoRow::kUnscheduled)
-      found.add_obligations(origin.end_rules, effect, row.changed_by);
+      found.add_obligations(end_rules_of(simulation.board(), job), effect, row.changed_by);
   }
   return found;
 }
 
 JobEnd end_of(const Simulation& simulation, JobId job) {
-  const Board& board = simulation.board();
-  const Part& origin = board.parts[index(board.origin_of(board.users_of(job)))];
-  return end_of(board, origin.end_rules, effects_in(simulation, origin, job));
+  return end_of(simulation.board(), end_rules_of(simulation.board(), job), effects_in(simulation, job));
 }
 
-bool can_change_course(const Board& board, JobId job, QueueId queue) {
+std::vector<std::string> end_of_case_names(const Board& board, const EndRules& rules) {
+  const std::vector<Effect>& effects = board.effects_of_source(board.parts[index(rules.producer)]);
+  std::vector<std::string> names;
+  for (const bool are_statuses : {true, false}) {
+    for (std::size_t at = 0; at < effects.size(); ++at) {
+      if (rules.end[at] && effects[at].is_status == are_statuses) names.push_back(effects[at].name);
+    }
+  }
+  return names;
+}
+
+bool can_change_course(const Board& board, JobId job, SubscriberId subscriber) {
   const std::vector<StatusRules::Transition>& all = end_rules_of(board, job).statuses.transitions;
-  return board.queues[index(queue)].is_for_recovery ||
-         std::any_of(all.begin(), all.end(),
-                     [queue](const StatusRules::Transition& each) { return each.queue == queue; });
+  return board.subscribers[index(subscriber)].is_for_recovery ||
+         std::ranges::contains(all, subscriber, &StatusRules::Transition::subscriber);
 }
 
 const EndRules::Allowed& nearest_outcome(const EndRules& rules, const EffectSet& standing) {
@@ -245,14 +310,11 @@ const EndRules::Allowed& nearest_outcome(const EndRules& rules, const EffectSet&
       [&distance](const auto& one, const auto& other) { return distance(one) < distance(other); });
 }
 
-bool can_still_end_well(const Board& board, const Part& origin, const EffectSet& standing) {
-  EffectSet lasting = standing & ~origin.end_rules.statuses.all;
-  for (const Part& part : board.parts) {
-    for (const BoardStep& step : part.steps) {
-      if (step.undoes && board.origin_of(part) == origin.origin) lasting[step.effect] = false;
-    }
-  }
-  const EndRules& rules = origin.end_rules;
+bool can_still_end_well(const Board& board, const EndRules& rules, const EffectSet& standing) {
+  const std::vector<Effect>& effects = board.effects_of_source(board.parts[index(rules.producer)]);
+  EffectSet lasting = standing & ~rules.statuses.all;
+  for (std::size_t at = 0; at < effects.size(); ++at) lasting[at] = lasting[at] && effects[at].undoers.none();
+  if (rules.allowed.empty() && (lasting & rules.spared).any()) return false;
   const auto fits = [&](const EndRules::Allowed& each) {
     return is_subset(lasting & rules.listed, each.effects);
   };
@@ -274,7 +336,8 @@ EffectSet effects_that_outcomes_need(const EndRules& rules) {
 
 EffectSet effects_that_can_be_missing(const EndRules& rules) {
   EffectSet effects = rules.allowed.empty() ? rules.required : effects_that_outcomes_need(rules);
-  if (rules.statuses.all.any()) effects |= rules.required | effects_after_transitions(rules.statuses);
+  if (rules.statuses.all.any())
+    effects |= rules.required | rules.end | effects_after_transitions(rules.statuses);
   for (const EndRules::Allowed& each : rules.allowed) {
     if (is_subset(each.effects, rules.required))
       effects |= each.effects.any() ? rules.unconditional : first_writes(rules);

@@ -13,6 +13,7 @@ namespace ackboard {
 
 class Board;
 struct EffectSum;
+struct ProducerSum;
 struct Tally;
 
 enum class Unit : std::uint8_t {
@@ -83,6 +84,9 @@ struct MeasureKind {
   // Of one effect alone; nullptr: the measure knows none.
   std::uint64_t (*of_effect)(const EffectSum&) = nullptr;
   std::string_view effect{};  // which one it is of; empty: of all
+  // Of one producer's jobs alone; nullptr: the measure knows none.
+  std::optional<std::int64_t> (*of_producer)(const Tally&, const ProducerSum&) = nullptr;
+  std::string_view producer{};  // which one it is of; empty: of all
 
   [[nodiscard]] std::optional<std::int64_t> value(const Tally& tally, const Board& board) const;
 };
@@ -91,7 +95,8 @@ struct MeasureKind {
 bool counts_harm(const MeasureKind& measure);
 
 std::span<const MeasureKind* const> measure_kinds();
-// Also the measure of one effect: "duplicates of charge", whether or not a board has that.
+// Also the measure of one effect or producer, such as "duplicates of charge" or "latency_max of logins",
+// whether or not a board has that.
 const MeasureKind* find_measure_kind(std::string_view name);
 
 // `applied` as its default goal counts it: with the declined jobs, and optionally the undone ones.
@@ -101,5 +106,7 @@ const MeasureKind& applied_or_withdrawn(bool with_undone);
 std::vector<std::string_view> effect_names(const Board& board);
 // Those of one effect, for each effect of a board that has several.
 std::vector<const MeasureKind*> measures_of_effects(const Board& board);
+// The names of the producers that create jobs.
+std::vector<std::string_view> producer_names(const Board& board);
 
 }  // namespace ackboard

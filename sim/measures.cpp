@@ -28,11 +28,12 @@ Amount amount(const std::optional<Time>& moment) {
 // The nearest rank: the least latency that at least that many thousandths of the applied jobs do not exceed.
 // It bisects the range of values, because a sorted copy would take 8 bytes more for each job.
 template <std::size_t PerMille>
-Amount latency(const Tally& tally, const Board&) {
-  if (tally.latencies.empty()) return std::nullopt;
-  const std::uint64_t rank = (std::uint64_t{tally.latencies.size()} * PerMille + 999) / 1000;
-  Duration low = tally.latencies[0], high = low;
-  for (std::size_t at = 1; at < tally.latencies.size(); ++at) {
+Amount latency_of(const Tally& tally, const ProducerSum& jobs) {
+  if (jobs.latencies == 0) return std::nullopt;
+  const std::size_t first = jobs.first_latency, end = first + jobs.latencies;
+  const std::uint64_t rank = (std::uint64_t{jobs.latencies} * PerMille + 999) / 1000;
+  Duration low = tally.latencies[first], high = low;
+  for (std::size_t at = first + 1; at < end; ++at) {
     low = std::min(low, tally.latencies[at]);
     high = std::max(high, tally.latencies[at]);
   }
@@ -40,7 +41,7 @@ Amount latency(const Tally& tally, const Board&) {
     const Duration middle = low + (high - low) / 2;
     Duration below = low, above = high;
     std::uint64_t count = 0;
-    for (std::size_t at = 0; at < tally.latencies.size(); ++at) {
+    for (std::size_t at = first; at < end; ++at) {
       const Duration each = tally.latencies[at];
       count += std::uint64_t{each <= middle};
       below = std::max(below, each <= middle ? each : low);
@@ -51,13 +52,20 @@ Amount latency(const Tally& tally, const Board&) {
   return high.count();
 }
 
+template <std::size_t PerMille>
+Amount latency(const Tally& tally, const Board&) {
+  return latency_of<PerMille>(tally, {.latencies = tally.latencies.size()});
+}
+
+Amount completion_of(const Tally&, const ProducerSum& jobs) {
+  return jobs.without_end == 0 ? amount(std::optional(jobs.completed_at)) : std::nullopt;
+}
+
 // A board that charges nobody cannot show that nobody is charged twice.
 Amount jobs_charged_twice(const Tally& tally, const Board& board) {
-  const auto charges = [](const Part& part) {
-    return std::any_of(part.effects.begin(), part.effects.end(),
-                       [](const Effect& each) { return each.is_charge(); });
-  };
-  const bool any = std::any_of(board.parts.begin(), board.parts.end(), charges);
+  const bool any = std::ranges::any_of(board.groups, [](const JobGroup& group) {
+    return std::ranges::any_of(group.effects, &Effect::is_charge);
+  });
   return any ? amount(tally.jobs_charged_twice) : std::nullopt;
 }
 
@@ -73,7 +81,7 @@ Amount throughput(const Tally& tally, const Board&) {
 constexpr MeasureKind kMeasures[] = {
     {.name = "duplicates",
      .label = "Duplicates",
-     .meaning = "Extra applications of an effect: all but the first for each job, queue and effect name.",
+     .meaning = "Extra applications of an effect: all but the first for each job, service and effect name.",
      .unit = Unit::count,
      .counted = "effects",
      .of = [](const Tally& tally, const Board&) { return amount(tally.duplicates); },
@@ -92,7 +100,8 @@ constexpr MeasureKind kMeasures[] = {
      .meaning = "The time at which the last job was fully applied or dead-lettered; undefined if some job is "
                 "neither.",
      .unit = Unit::duration,
-     .of = [](const Tally& tally, const Board&) { return amount(tally.completed_at); }},
+     .of = [](const Tally& tally, const Board&) { return amount(tally.completed_at); },
+     .of_producer = completion_of},
     {.name = "drain_time",
      .label = "Drain time",
      .meaning = "The time at which the brokers became empty for good; undefined if a message remains or may "
@@ -184,25 +193,29 @@ constexpr MeasureKind kMeasures[] = {
      .meaning = "Median time from a job's first publish until it is fully applied.",
      .unit = Unit::duration,
      .of = latency<500>,
-     .told_by = ToldBy::slowest},
+     .told_by = ToldBy::slowest,
+     .of_producer = latency_of<500>},
     {.name = "latency_p95",
      .label = "Latency p95",
      .meaning = "95th percentile of the time from a job's first publish until it is fully applied.",
      .unit = Unit::duration,
      .of = latency<950>,
-     .told_by = ToldBy::slowest},
+     .told_by = ToldBy::slowest,
+     .of_producer = latency_of<950>},
     {.name = "latency_p99",
      .label = "Latency p99",
      .meaning = "99th percentile of the time from a job's first publish until it is fully applied.",
      .unit = Unit::duration,
      .of = latency<990>,
-     .told_by = ToldBy::slowest},
+     .told_by = ToldBy::slowest,
+     .of_producer = latency_of<990>},
     {.name = "latency_max",
      .label = "Latency max",
      .meaning = "Longest time from a job's first publish until it is fully applied.",
      .unit = Unit::duration,
      .of = latency<1000>,
-     .told_by = ToldBy::slowest},
+     .told_by = ToldBy::slowest,
+     .of_producer = latency_of<1000>},
     {.name = "queue_peak",
      .label = "Queue peak",
      .meaning = "Peak number of messages in all brokers, ready or unacknowledged.",
@@ -261,7 +274,8 @@ constexpr MeasureKind kMeasures[] = {
      .meaning = "99.9th percentile of the time from a job's first publish until it is fully applied.",
      .unit = Unit::duration,
      .of = latency<999>,
-     .told_by = ToldBy::slowest},
+     .told_by = ToldBy::slowest,
+     .of_producer = latency_of<999>},
     {.name = "undone",
      .label = "Undone",
      .meaning = "Compensated jobs: an effect was undone, and either none still stands or the rest is an "
@@ -299,8 +313,9 @@ constexpr MeasureKind kMeasures[] = {
      .told_by = ToldBy::below_minimum},
     {.name = "wrong_outcomes",
      .label = "Wrong outcomes",
-     .meaning = "Accepted jobs whose effects equal none of the scenario's `outcomes`, or that have effects "
-                "of both branches of `enough`; undefined on a board with neither.",
+     .meaning = "Accepted jobs whose effects equal none of the scenario's `outcomes`, that end otherwise "
+                "than their case, or that have effects of both branches of `enough`; undefined on a board "
+                "where none of that can happen.",
      .unit = Unit::count,
      .counted = "jobs",
      .of =
@@ -313,7 +328,7 @@ constexpr MeasureKind kMeasures[] = {
 constexpr std::string_view kOf = " of ";
 
 // Made when somebody names it, and kept: goals and reports point to their measures.
-const MeasureKind* measure_of_effect(const MeasureKind& all, std::string_view effect) {
+const MeasureKind* narrowed_measure(const MeasureKind& all, std::string_view subject) {
   struct Made {
     std::string name, label;
     MeasureKind kind;
@@ -321,14 +336,15 @@ const MeasureKind* measure_of_effect(const MeasureKind& all, std::string_view ef
   static std::mutex mutex;
   static std::map<std::string, Made, std::less<>> made;
   const std::scoped_lock lock(mutex);
-  const std::string name = std::string(all.name) + std::string(kOf) + std::string(effect);
+  const std::string name = std::string(all.name) + std::string(kOf) + std::string(subject);
   const auto [at, is_new] = made.try_emplace(name, Made{name, {}, all});
   Made& one = at->second;
   if (is_new) {
-    one.label = std::string(all.label) + std::string(kOf) + std::string(effect);
+    one.label = std::string(all.label) + std::string(kOf) + std::string(subject);
     one.kind.name = one.name;
     one.kind.label = one.label;
-    one.kind.effect = std::string_view(one.name).substr(all.name.size() + kOf.size());
+    (all.of_effect != nullptr ? one.kind.effect : one.kind.producer) =
+        std::string_view(one.name).substr(all.name.size() + kOf.size());
   }
   return &one.kind;
 }
@@ -336,11 +352,16 @@ const MeasureKind* measure_of_effect(const MeasureKind& all, std::string_view ef
 }  // namespace
 
 std::optional<std::int64_t> MeasureKind::value(const Tally& tally, const Board& board) const {
+  if (!producer.empty()) {
+    const std::optional<PartId> part = board.find_part(producer);
+    if (!part || board.parts[index(*part)].jobs == 0) return std::nullopt;
+    return of_producer(tally, tally.producers[index(*part)]);
+  }
   if (effect.empty()) return of(tally, board);
   std::uint64_t sum = 0;
-  std::size_t at = 0;  // effects are summed up broker by broker
-  for (const Part& part : board.parts) {
-    for (const Effect& each : part.effects) {
+  std::size_t at = 0;
+  for (const JobGroup& group : board.groups) {
+    for (const Effect& each : group.effects) {
       if (each.name == effect) sum += of_effect(tally.effects[at]);
       ++at;
     }
@@ -374,8 +395,8 @@ const MeasureKind& applied_or_withdrawn(bool with_undone) {
 
 std::vector<std::string_view> effect_names(const Board& board) {
   std::vector<std::string_view> names;
-  for (const Part& part : board.parts) {
-    for (const Effect& each : part.effects) {
+  for (const JobGroup& group : board.groups) {
+    for (const Effect& each : group.effects) {
       if (each.is_status && each.name == kFirstStatus) continue;
       if (std::find(names.begin(), names.end(), each.name) == names.end()) names.push_back(each.name);
     }
@@ -388,9 +409,17 @@ std::vector<const MeasureKind*> measures_of_effects(const Board& board) {
   const std::vector<std::string_view> names = effect_names(board);
   for (const MeasureKind& all : kMeasures) {
     if (all.of_effect == nullptr || names.size() < 2) continue;
-    for (const std::string_view name : names) measures.push_back(measure_of_effect(all, name));
+    for (const std::string_view name : names) measures.push_back(narrowed_measure(all, name));
   }
   return measures;
+}
+
+std::vector<std::string_view> producer_names(const Board& board) {
+  std::vector<std::string_view> names;
+  for (const Part& part : board.parts) {
+    if (part.jobs > 0) names.emplace_back(part.name);
+  }
+  return names;
 }
 
 std::span<const MeasureKind* const> measure_kinds() {
@@ -402,9 +431,11 @@ const MeasureKind* find_measure_kind(std::string_view name) {
   const std::size_t of = name.find(kOf);
   if (of == std::string_view::npos) return find_kind(measure_kinds(), name);
   const MeasureKind* all = find_kind(measure_kinds(), name.substr(0, of));
-  const std::string_view effect = name.substr(of + kOf.size());
-  const bool has_one = all != nullptr && all->of_effect != nullptr && is_effect_name(effect);
-  return has_one ? measure_of_effect(*all, effect) : nullptr;
+  const std::string_view subject = name.substr(of + kOf.size());
+  const bool has_one =
+      all != nullptr &&
+      (all->of_effect != nullptr ? is_effect_name(subject) : all->of_producer != nullptr && !subject.empty());
+  return has_one ? narrowed_measure(*all, subject) : nullptr;
 }
 
 }  // namespace ackboard

@@ -38,7 +38,8 @@ void Simulation::schedule_injected_moments(std::size_t first) {
 }
 
 bool Simulation::is_hit_at_moment(const Injection& injection, bool hits_link, std::size_t place) const {
-  if (!injection.hits_all_replicas()) return place == injection.point.place;
+  if (!injection.hits_all_replicas())
+    return (hits_link ? index(board_.links[place].connection) : place) == injection.point.place;
   return injection.point.place ==
          (hits_link ? board_.links[place].first_replica : board_.parts[place].first_replica);
 }
@@ -46,6 +47,7 @@ bool Simulation::is_hit_at_moment(const Injection& injection, bool hits_link, st
 // `fault` counts the faults of the board, and then the injections.
 void Simulation::schedule_moment(Signal signal, bool hits_link, std::uint16_t place, Time at,
                                  std::size_t fault) {
+  if (hits_link && index(board_.links[place].connection) != place) return;
   state_.queue.push(at, {.part = hits_link ? board_.links[place].client : PartId{place},
                          .signal = signal,
                          .link = hits_link ? LinkId{place} : kNoLink,
@@ -90,11 +92,16 @@ void Simulation::on_disconnect(const Event& event) {
   cut_link(event.link, fault.amount, lose_connection(event.link, row.client_session, cut));
 }
 
+// Each group of the consumer evicts it.
 void Simulation::on_rebalance(const Event& event) {
-  const Link& link = board_.links[index(event.link)];
-  if (!link.has_positions) return;
-  if (state_.members[index(event.link)].is_in && goes_on()) ++state_.fault_hits[event.subject];
-  take_for_dead(event.link, kNoEntry);
+  bool was_member = false;
+  const bool interrupts = goes_on();
+  for (const LinkId link : board_.parts[index(event.part)].input_links()) {
+    if (!board_.links[index(link)].has_positions) continue;
+    was_member = was_member || state_.members[index(link)].is_in;
+    take_for_dead(link, kNoEntry);
+  }
+  if (was_member && interrupts) ++state_.fault_hits[event.subject];
 }
 
 // Its group gives its partitions to others, while it works on.
@@ -141,7 +148,8 @@ ACKBOARD_INLINE bool Simulation::defers_while_frozen(const Event& event) {
 void Simulation::miss_heartbeats(LinkId id, Time until, EntryId cause) {
   const Link& link = board_.links[index(id)];
   const QueueKind* queues = board_.parts[index(link.server)].queue_kind;
-  if (!link.has_positions && (queues == nullptr || !queues->lives_by_connections())) return;
+  if (!link.has_positions && (queues == nullptr || !queues->lives_by_connections() || link.connection != id))
+    return;
   const Time noticed = link.has_positions
                            ? later(state_.now, params<BrokerParams>(link.server).session_timeout)
                            : silence_noticed_at(id, kStart);

@@ -13,7 +13,7 @@ class FlowWalk {
   FlowWalk(const StatusRules& rules, const JobEffects* job) : rules_(rules), job_(job) {}
 
   OwedEffects from_start() && {
-    for (const QueueId queue : rules_.entries) follow(queue, job_->standing);
+    for (const SubscriberId entry : rules_.entries) follow(entry, job_->standing);
     return owed_;
   }
 
@@ -38,11 +38,11 @@ class FlowWalk {
            step.needs_enough == job_->is_declined;
   }
 
-  void follow(QueueId queue, const EffectSet& standing) {
-    if (followed_[index(queue)]) return;
-    followed_[index(queue)] = true;
+  void follow(SubscriberId subscriber, const EffectSet& standing) {
+    if (followed_[index(subscriber)]) return;
+    followed_[index(subscriber)] = true;
     for (const StatusRules::Flow& flow : rules_.flows) {
-      if (flow.queue == queue && flow.is_handler) follow(flow.steps, standing);
+      if (flow.subscriber == subscriber && flow.is_handler) follow(flow.steps, standing);
     }
   }
 
@@ -58,13 +58,13 @@ class FlowWalk {
         standing = (standing & ~rules_.all).set(*step.effect);
       }
       if (step.effect) (step.undoes ? owed_.to_undo : owed_.to_apply)[*step.effect] = true;
-      for (const QueueId queue : step.feeds) follow(queue, standing);
+      for (const SubscriberId next : step.feeds) follow(next, standing);
     }
   }
 
   const StatusRules& rules_;
   const JobEffects* job_;
-  std::bitset<UINT8_MAX + 1> followed_;  // by queue
+  SubscriberSet followed_;
   OwedEffects owed_;
 };
 

@@ -60,6 +60,10 @@ ParamSpec param(ParamSpec spec) {
 // ParamSpec::in_vain of what a part counts in round trips of its one link.
 Sentence takes_no_round_trip(const Board& board, std::size_t part);
 
+inline ParamSpec topic_spec(std::string_view meaning) {
+  return {.name = "topic", .type = ParamType::topic, .meaning = meaning, .unset = "none"};
+}
+
 // How long each part that connects to a broker takes for it.
 inline constexpr std::string_view kToSelectConfirms =
     "AMQP 0-9-1: TCP 1, connection 3, channel 1, confirm.select 1";

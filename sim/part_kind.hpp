@@ -59,8 +59,10 @@ struct PartKind {
   const void* (*params_at)(const std::any&) = nullptr;  // the struct inside, for the loop
   // Appends a sentence for each thing that does not fit (sizes, links). `where` names the parameter at fault.
   struct Complaint {
-    std::string_view where;
+    std::string where;
     Sentence message;
+    std::string unknown_name{};  // as in BoardProblem
+    std::vector<std::string> known_names{};
   };
   // Sets the defaults that depend on the part's links. It runs before any check.
   void (*adapt)(Board&, PartId) = do_nothing;
@@ -80,8 +82,8 @@ struct PartKind {
   void (*on_crash)(Simulation&, PartId, EntryId cause) = do_nothing;
   void (*on_restart)(Simulation&, PartId, EntryId cause) = do_nothing;
   std::int64_t (*replicas)(const std::any& params) = nullptr;  // how many there are of it; nullptr: one
-  // Of a consumer: deliveries that it still holds when it connects again; nullptr: none.
-  std::uint32_t (*held)(Simulation&, PartId) = nullptr;
+  // Of a consumer: the deliveries of a link that it still holds when it connects again; nullptr: none.
+  std::uint32_t (*held)(Simulation&, PartId, LinkId) = nullptr;
   void (*hash_state)(const std::byte* state, StateHasher&) = do_nothing;
 };
 

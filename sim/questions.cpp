@@ -17,6 +17,19 @@ std::size_t Simulation::place_of(const FaultPoint& point) const {
 }
 
 // Where a fault may answer; everywhere else a question costs one look into this table.
+namespace {
+
+// Fault::what as that link calls it. A fault without a link also hits a producer's requests and responses,
+// but does not take those for deliveries and acknowledgments.
+std::size_t what_at(const Link& link, const Fault& fault) {
+  if (!link.carries_requests || fault.place != Fault::kAnyPlace || fault.question != Question::crossing)
+    return fault.what;
+  return Crossing{fault.what} < Crossing::request ? kCrossings
+                                                  : index(crossing_of(link, Crossing{fault.what}));
+}
+
+}  // namespace
+
 void Simulation::mark_questions() {
   asked_of_board_.assign(board_.links.size() * kCrossings + board_.parts.size(), 0);
   for (const Fault& fault : board_.faults) mark(fault);
@@ -25,7 +38,7 @@ void Simulation::mark_questions() {
     if (board_.links[at / kCrossings].spread) asked_of_board_[at] |= only(Question::travelling);
   }
   for (std::size_t at = 0; at < board_.parts.size(); ++at) {
-    for (const BoardStep& step : board_.parts[at].steps) {
+    for (const BoardStep& step : board_.steps_of(board_.parts[at])) {
       if (step.required != BoardStep::kNoRequirement)
         asked_of_board_[parts_asked_at_ + at] |= kHasRequirements;
     }
@@ -51,7 +64,8 @@ void Simulation::mark(const Fault& fault) {
     for (std::uint16_t link = 0; link < board_.links.size(); ++link) {
       if (!looks_at(fault, Question::crossing, link)) continue;
       for (std::size_t what = 0; what < kCrossings; ++what) {
-        if (is_of_whole_link || (what == fault.what && carries(board_.links[link], Crossing{fault.what})))
+        if (is_of_whole_link || (what == what_at(board_.links[link], fault) &&
+                                 carries(board_.links[link], static_cast<Crossing>(what))))
           asked_of_board_[link * kCrossings + what] |= only(fault.question);
       }
     }
@@ -66,6 +80,13 @@ void Simulation::mark(const Fault& fault) {
 // `question`: says whether the place is a link or a part.
 bool Simulation::looks_at(const Fault& fault, Question question, std::uint16_t place) const {
   if (fault.place == Fault::kAnyPlace || fault.place == place) return true;
+  // A rebalance names a consumer, which may be in the groups of several brokers.
+  if (fault.question == Question::membership) {
+    const PartId named = board_.links[fault.place].client, client = board_.links[place].client;
+    return client == named ||
+           (fault.covers_replicas && board_.parts[index(client)].first_replica == index(named));
+  }
+  if (is_of_link(question) && fault.place == index(board_.links[place].connection)) return true;
   if (!fault.covers_replicas) return false;
   return fault.place ==
          (is_of_link(question) ? board_.links[place].first_replica : board_.parts[place].first_replica);
@@ -123,10 +144,13 @@ void Simulation::watch(std::vector<FaultPoint>* points, Questions questions) {
 
 ACKBOARD_INLINE bool Simulation::selects(std::size_t at, const FaultPoint& point) {
   const Fault& fault = board_.faults[at];
-  if (fault.question != point.question || fault.what != point.what || fault.after != point.after)
+  if (fault.question != point.question || fault.after != point.after) return false;
+  if (point.what !=
+      (fault.question == Question::crossing ? what_at(board_.links[point.place], fault) : fault.what))
     return false;
   if (!looks_at(fault, point.question, point.place)) return false;
   if (!fault.select.matches(point, state_.now)) return false;
+  if (board_.has_services && !fault.has_names_of(board_, point)) return false;
   if (fault.position != 0 && index_of_draw(point) + 1 != fault.position) return false;
   if (!fault.effect.empty() && effect_of_call(board_, point) != fault.effect) return false;
   if (fault.select.probability && !drawn(at, point)) return false;
@@ -162,7 +186,8 @@ std::uint32_t Simulation::hits_of(std::size_t fault) const {
 std::uint32_t Simulation::index_of_draw(const FaultPoint& point) const {
   if (point.question == Question::step_boundary || point.question == Question::answering ||
       point.question == Question::pausing) {
-    const std::vector<BoardStep>& steps = board_.parts[point.place].steps;
+    if (board_.parts[point.place].role != Role::consumer) return 0;
+    const std::vector<BoardStep>& steps = board_.handler_at(point)->steps;
     const auto end = steps.begin() + std::min<std::ptrdiff_t>(point.step, std::ssize(steps));
     return static_cast<std::uint32_t>(std::count_if(
         steps.begin(), end, [&](const BoardStep& step) { return step.kind_index == point.what; }));
@@ -177,7 +202,8 @@ bool Simulation::drawn(std::size_t fault, const FaultPoint& point) {
   ++state_.counters.draws;
   const std::uint64_t copy = point.job == kNoJob ? 0 : point.copy;
   const std::uint64_t job = (copy << 32U) | static_cast<std::uint64_t>(point.job);
-  const std::uint64_t bits = fault_streams_[fault].bits(job, point.number, index_of_draw(point));
+  const std::uint32_t topic = point.job == kNoJob ? 0 : board_.routes[index(point.route)].topic_hash;
+  const std::uint64_t bits = fault_streams_[fault].bits(job, point.number, index_of_draw(point) ^ topic);
   // bits / 2^64 < probability, in integers: the billionth that the draw falls into, by the high half of a
   // product.
   __extension__ using Wide = unsigned __int128;
@@ -193,6 +219,7 @@ void Simulation::name_delivery(FaultPoint& point, Handled what, DeliveryId id) c
   point.copy = message.copy;
   point.number = delivery.number;
   point.queue = static_cast<std::uint8_t>(message.queue);
+  point.route = message.route;
 }
 
 std::uint8_t request_of(std::uint16_t session, const DeliveryRow& delivery) {
@@ -219,12 +246,16 @@ ACKBOARD_INLINE bool Simulation::names_a_point(const Event& event, FaultPoint& p
     point.number = session;
     return true;
   };
+  const auto names_publish = [&](Handled what) {
+    point.what = static_cast<std::uint8_t>(what);
+    point.job = state_.submissions[event.subject].job;
+    point.route = route_of(state_.submissions[event.subject]);
+    point.copy = event.number;
+    return true;
+  };
   switch (event.signal) {
     case Signal::publish_arrives:
-      point.what = static_cast<std::uint8_t>(Handled::publish);
-      point.job = state_.submissions[event.subject].job;
-      point.copy = event.number;
-      return true;
+      return names_publish(Handled::publish);
     case Signal::acknowledgment_arrives: {
       // A place that is free again is no acknowledgment: the consumer reads. Nor is the wish for more time.
       const AcknowledgmentAux aux{event.aux};
@@ -246,11 +277,7 @@ ACKBOARD_INLINE bool Simulation::names_a_point(const Event& event, FaultPoint& p
              names_delivery(Handled::lease_end, oldest);
     }
     case Signal::confirm_arrives:
-      if (board_.parts[index(event.part)].role != Role::relay) return false;
-      point.what = static_cast<std::uint8_t>(Handled::confirm);
-      point.job = state_.submissions[event.subject].job;
-      point.copy = event.number;
-      return true;
+      return board_.parts[index(event.part)].role == Role::relay && names_publish(Handled::confirm);
     case Signal::request_arrives:
       return names_call(Handled::request, state_.calls[event.subject]);
     case Signal::work_done:

@@ -43,6 +43,14 @@ std::int64_t most_publishes(const Board& board) {
   });
 }
 
+// The consumer at which the fault hits, or whose link it hits; null if there is none.
+const Part* worker_of_fault(const Board& board, const Fault& fault) {
+  if (fault.place == Fault::kAnyPlace || fault.question == Question::moment) return nullptr;
+  const Part& part =
+      board.parts[is_of_link(fault.question) ? index(board.links[fault.place].client) : fault.place];
+  return part.role == Role::consumer ? &part : nullptr;
+}
+
 Sentence selects_no_job(const Board& board, std::size_t fault) {
   if (!concerns_connection(board.faults[fault])) return {};
   return "never matches: a connection event belongs to no job; use nth, from, to or probability";
@@ -81,7 +89,9 @@ Sentence no_such_message(const Board& board, std::size_t fault) {
   const Fault& row = board.faults[fault];
   if (Sentence why = selects_no_job(board, fault); !why.empty()) return why;
   const auto repeats = [](const Fault& each) { return each.question == Question::asking_again; };
-  if (!board.schedulers.empty() || std::any_of(board.faults.begin(), board.faults.end(), repeats)) return {};
+  if (board.has_services || !board.schedulers.empty() ||
+      std::any_of(board.faults.begin(), board.faults.end(), repeats))
+    return {};
   const std::int64_t publishes = most_publishes(board);
   if (row.select.message == Selector::kAny || row.select.message.value_or(0) <= publishes) return {};
   return {publishes == 1 ? "never matches: a job is published at most once"
@@ -109,9 +119,40 @@ Sentence has_no_such_step(const Board& board, std::size_t fault) {
   const bool names_step = row.question == Question::step_boundary || row.question == Question::answering ||
                           row.question == Question::pausing;
   if (!names_step || part.role != Role::consumer) return {};
-  const bool has = std::any_of(part.steps.begin(), part.steps.end(),
-                               [&](const BoardStep& step) { return step.kind_index == row.what; });
-  return has ? Sentence{} : Sentence{"never matches: the handler of `{1}` has no such step", {part.drafted}};
+  const auto has_step = [&row](const BoardHandler& handler) {
+    return (row.select.handler.empty() || handler.name() == row.select.handler) &&
+           std::ranges::contains(handler.steps, row.what, &BoardStep::kind_index);
+  };
+  if (std::ranges::any_of(board.handlers_of(part), has_step)) return {};
+  return {"never matches: the handler of `{1}` has no such step", {part.drafted}};
+}
+
+void resolve_selector(const Board& board, Fault& fault, std::vector<FaultKind::Complaint>& complaints) {
+  if (board.subscribers.empty()) return;  // other errors have kept the routes from being laid out
+  std::vector<std::string> topics, handlers;
+  const auto add = [](std::vector<std::string>& names, const std::string& name) {
+    if (!name.empty() && !std::ranges::contains(names, name)) names.push_back(name);
+  };
+  for (std::size_t at = 0; at < board.routes.size(); ++at) {
+    add(topics, board.routes[at].topic);
+    fault.routes[at] = board.routes[at].topic == fault.select.topic;
+  }
+  const Part* const worker = worker_of_fault(board, fault);
+  for (const BoardHandler& handler : worker != nullptr ? board.handlers_of(*worker) : board.handlers) {
+    add(handlers, handler.name());
+    if (handler.name() == fault.select.handler) fault.subscribers[index(handler.subscriber)] = true;
+  }
+  const std::string &topic = fault.select.topic, &handler = fault.select.handler;
+  if (!topic.empty() && fault.routes.none())
+    complaints.push_back({"topic", {"is `{1}`, which no part publishes", {topic}}, topic, topics});
+  if (handler.empty()) return;
+  const bool is_publish = is_of_link(fault.question) && Crossing{fault.what} <= Crossing::confirm;
+  if (is_publish || fault.question == Question::asking_again || fault.question == Question::routing) {
+    complaints.push_back({"handler", "selects deliveries; use \"topic\" for a publish or a confirm"});
+  } else if (fault.subscribers.none()) {
+    complaints.push_back(
+        {"handler", {"is `{1}`, but no such handler runs there", {handler}}, handler, handlers});
+  }
 }
 
 }  // namespace ackboard

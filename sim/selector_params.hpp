@@ -81,6 +81,16 @@ void add_selector_params(std::vector<ParamSpec>& specs) {
        .meaning =
            "If true, the fault may hit nothing. If false, a variant that it never hits proves nothing.",
        .source = "a fault that never happens tests nothing"}));
+  specs.push_back(param<Params, &Params::handler>(
+      {.name = "handler",
+       .type = ParamType::name,
+       .meaning = "Selects the deliveries to this member of a worker's `handlers`, and their requests.",
+       .unset = "every handler"}));
+  specs.push_back(param<Params, &Params::topic>(
+      {.name = "topic",
+       .type = ParamType::topic,
+       .meaning = "Selects the publishes and messages of this topic. `message` counts within one topic.",
+       .unset = "every topic"}));
 }
 
 }  // namespace ackboard

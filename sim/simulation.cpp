@@ -20,21 +20,24 @@ std::size_t aligned(std::size_t bytes) {
 
 }  // namespace
 
-std::uint64_t default_event_limit(const Board& board) { return 10'000'000 + std::uint64_t{board.jobs} * 100; }
+std::uint64_t default_event_limit(const Board& board) {
+  return 10'000'000 + board.jobs * board.events_of_job * 2;
+}
 
-std::uint64_t traced_event_limit(const Board& board) { return 2'000'000 + std::uint64_t{board.jobs} * 100; }
+std::uint64_t traced_event_limit(const Board& board) {
+  return 2'000'000 + board.jobs * board.events_of_job * 2;
+}
 
 Simulation::Simulation(const Board& board) : board_(board) {
   parts_asked_at_ = board.links.size() * kCrossings;
   if (board.until != kEndless) deadline_ = later(kStart, board.until);
   std::size_t bytes = 0;
   for (const Part& part : board.parts) {
-    const LinkId link = part.links.empty() ? kNoLink : part.links.front();
     views_.push_back({&part, part.kind->params_at(part.params), part.kind->on_event, bytes,
-                      link == kNoLink ? nullptr : &board.links[index(link)], link});
+                      board.handlers_of(part).data()});
     bytes += aligned(part.kind->state_bytes);
   }
-  for (const Link& link : board.links) client_steps_.push_back(board.parts[index(link.client)].steps.data());
+  for (const Link& link : board.links) client_handlers_.push_back(view(link.client).handlers);
   initial_.part_bytes.resize(bytes);
   if (board.has_undos || board.has_minimum || board.has_obligations)
     initial_.undos.resize(std::size_t{board.jobs} * board.most_effects);
@@ -57,7 +60,7 @@ Simulation::Simulation(const Board& board) : board_(board) {
   initial_.parts.resize(board.parts.size());
   initial_.fault_hits.resize(board.faults.size(), 0);
   streams_.resize(board.parts.size());
-  reach_.parts.resize(board.parts.size());
+  reach_ = Reach::of(board);
   fault_streams_.resize(board.faults.size());
   mark_questions();
 }
@@ -68,13 +71,14 @@ void Simulation::reset_jobs() {
   std::size_t messages = 0;
   for (const Part& part : board_.parts) {
     if (part.jobs == 0) continue;
-    const std::uint8_t missing = missing_at_first(board_.effects_of(part));
+    const std::uint8_t missing = missing_at_first(board_.effects_of_source(part));
     for (JobRow& row : std::span(state_.jobs).subspan(index(part.first_job), part.jobs))
       row.missing = missing;
-    messages += part.jobs * board_.parts[index(board_.links[index(part.links.front())].server)].queues.size();
+    messages += part.jobs * board_.route_of(part.destination).takers.size();
   }
   state_.effects.resize(std::size_t{board_.jobs} * board_.most_effects);
   state_.record.resize(board_.record_rows);
+  state_.attempt_counts.resize(std::size_t{board_.jobs} * (board_.subscribers.size() - 1));
   // A table that grows is in memory twice while it is copied. The spare rows are for retries.
   messages = std::min(messages + messages / 4, kMostReservedRows);
   state_.messages.reserve(messages);
@@ -241,7 +245,7 @@ std::uint64_t Simulation::unseed() const {
             static_cast<std::uint32_t>(state_.counters.draws));
 }
 
-EntryId Simulation::append_entry(const Entry& entry) {
+EntryId Simulation::append_entry(Entry entry) {
   if (keep_ != Keep::entries) {
     const std::uint64_t part = entry.part == kNoPart ? 0 : board_.parts[index(entry.part)].name_hash;
     const std::array<std::uint64_t, 4> words{
@@ -251,6 +255,10 @@ EntryId Simulation::append_entry(const Entry& entry) {
     state_.fingerprint = XXH3_64bits_withSeed(words.data(), sizeof(words), state_.fingerprint);
   }
   ++state_.counters.entries;
+  if (entry.message != kNoMessage && index(entry.message) >= state_.messages.first()) {
+    entry.route = state_.messages[index(entry.message)].route;
+    entry.queue = state_.messages[index(entry.message)].queue;
+  }
   if (keep_ != Keep::fingerprint) entries_.push_back(entry);
   return EntryId{static_cast<std::uint32_t>(state_.counters.entries)};
 }

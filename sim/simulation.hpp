@@ -21,6 +21,7 @@
 #include "sim/board.hpp"
 #include "sim/entry.hpp"
 #include "sim/event.hpp"
+#include "sim/fates.hpp"
 #include "sim/finished_rows.hpp"
 #include "sim/random.hpp"
 #include "sim/reach.hpp"
@@ -48,8 +49,8 @@ struct RunOptions {
 };
 
 // The limits of events, for all commands. A run that comes to the first never settles: 10 million, and 100
-// for each job, far above what a board needs that settles. Where the trace is kept, the second cuts it off
-// earlier.
+// for each job, or more on a board of services, far above what a board needs that settles. Where the trace is
+// kept, the second cuts it off earlier.
 std::uint64_t default_event_limit(const Board& board);
 std::uint64_t traced_event_limit(const Board& board);
 
@@ -69,6 +70,7 @@ struct Passage {
   std::uint8_t step = 0;
   std::uint8_t request = 0;
   std::uint8_t queue = 0;
+  RouteId route{};
 };
 enum class Sent : std::uint8_t { on_its_way, lost };
 
@@ -201,11 +203,16 @@ class Simulation {
     const void* params;
     decltype(PartKind::on_event) on_event;
     std::size_t state_at;  // in State::part_bytes
-    const Link* first_link;
-    LinkId first_link_id;
+    const BoardHandler* handlers;
   };
   [[nodiscard]] const PartView& view(PartId part) const { return views_[index(part)]; }
-  [[nodiscard]] const BoardStep* client_steps(LinkId link) const { return client_steps_[index(link)]; }
+  [[nodiscard]] const BoardHandler& handler_of(const CallRow& call) const {
+    return client_handlers_[index(call.link)][call.handler];
+  }
+  [[nodiscard]] const BoardHandler& handler_of(const DeliveryRow& delivery) const {
+    return board_.handler_of(board_.links[index(delivery.link)],
+                             state_.messages[index(delivery.message)].route);
+  }
 
   [[nodiscard]] bool has_long_faults() const { return has_long_faults_; }
   template <class T>
@@ -233,6 +240,14 @@ class Simulation {
     if (!keeps_entries()) [[likely]]
       return kNoEntry;
     return append_entry({state_.now, what, detail, part, job, message, delivery, cause});
+  }
+  // The same about the publish of a submission. `copy` says which one of its route it is.
+  ACKBOARD_INLINE EntryId note_publish(What what, PartId part, const SubmissionRow& row, std::uint32_t copy,
+                                       EntryId cause, std::uint8_t detail = 0) {
+    if (!keeps_entries()) [[likely]]
+      return kNoEntry;
+    return append_entry(
+        {state_.now, what, detail, part, row.job, kNoMessage, copy, cause, kNoEntry, route_of(row)});
   }
   // The same about a delivery.
   ACKBOARD_INLINE EntryId note_of(What what, PartId part, std::uint32_t delivery, EntryId cause,
@@ -267,6 +282,12 @@ class Simulation {
   void send_group_news(const Event& event);
   [[nodiscard]] Passage passage_of(const DeliveryRow& delivery) const;
   [[nodiscard]] Passage passage_of(const CallRow& call) const;
+  [[nodiscard]] Passage passage_of(const SubmissionRow& row, std::uint32_t copy) const {
+    return {.job = row.job, .copy = copy, .route = route_of(row)};
+  }
+  [[nodiscard]] RouteId route_of(const SubmissionRow& row) const {
+    return board_.destinations[index(row.destination)].route;
+  }
 
   // The work of a part that is asked; it dies with the process that began it.
   void schedule_work(PartId part, Duration takes, std::uint32_t call) {
@@ -300,7 +321,7 @@ class Simulation {
   [[nodiscard]] bool is_pending(JobId job) const;
 
   // Whoever handled that message publishes another one for the same job.
-  SubmissionId submit_again(const MessageRow& handled, EntryId cause) {
+  SubmissionId submit_again(const MessageRow& handled, DestinationId destination, EntryId cause) {
     const SubmissionId id{static_cast<std::uint32_t>(state_.submissions.size())};
     SubmissionRow row = {};
     row.job = handled.job;
@@ -308,12 +329,17 @@ class Simulation {
     row.amount = state_.submissions[index(handled.submission)].amount;
     row.state = SubmissionState::waiting;
     row.entry = cause;
+    row.destination = destination;
     state_.submissions.push_back(row);
     return id;
   }
-  // Of a job at a broker that has no users of its own.
-  RelayedRow& relayed_row(JobId job, PartId broker) {
-    return state_.relayed[index(job) * board_.relayed + board_.parts[index(broker)].relayed_at];
+  // Precondition: the route is no entry.
+  RelayedRow& relayed_row(JobId job, const Route& route) {
+    return state_.relayed[index(job) * board_.relayed + route.relayed_at];
+  }
+  // Counts a publish by a handler, a relay or a provider, and returns which one of its job and route it is.
+  std::uint32_t count_publish(const SubmissionRow& row) {
+    return ++relayed_row(row.job, board_.route_of(row.destination)).publishes;
   }
   // Whether it has all the effects that it is to have.
   [[nodiscard]] bool is_applied(JobId job) const { return state_.jobs[index(job)].missing == 0; }
@@ -377,6 +403,7 @@ class Simulation {
   void on_restart(const Event& event);
   void on_connected(const Event& event);
   void on_connection_closed(const Event& event);
+  void close_at_server(Event event, EntryId cause);
   void on_subscription(const Event& event);
   void on_disconnect(const Event& event);
   void on_mended(const Event& event);
@@ -408,7 +435,7 @@ class Simulation {
   [[nodiscard]] bool looks_at(const Fault& fault, Question question, std::uint16_t place) const;
   // Whether that fault of the board hits here; counts what it selects.
   bool selects(std::size_t fault, const FaultPoint& point);
-  [[gnu::noinline]] EntryId append_entry(const Entry& entry);
+  [[gnu::noinline]] EntryId append_entry(Entry entry);
   [[gnu::noinline]] EntryId append_entry_of(What what, PartId part, std::uint32_t delivery, EntryId cause,
                                             std::uint8_t detail, EntryId kept_by);
   // The point that stands behind this event, if it has one; asked before the event is handled.
@@ -432,19 +459,21 @@ class Simulation {
   [[nodiscard]] bool nothing_comes() const;
   [[nodiscard]] bool is_any_in_outbox() const;
   void count_jobs();
-  void count_jobs_of(const Part& users, const Part& broker, std::size_t first_sum);
+  void count_jobs_of(PartId producer, std::size_t first_sum);
   void count_relayed(JobId job);
-  Time count_effects(JobId job, const Part& broker, std::size_t first_sum);
+  Time count_effects(JobId job, const JobGroup& group, std::size_t first_sum);
   void count_applied(JobId job, Time complete);
-  void count_end(JobId job, const Part& broker, std::size_t first_sum, Time last_effect);
-  void count_missing(JobId job, const JobEnd& end, const Part& broker, std::size_t first_sum);
+  void count_end(JobId job, const JobGroup& group, std::size_t first_sum, Time last_effect);
+  void count_missing(JobId job, const JobEnd& end, const JobGroup& group, std::size_t first_sum);
   void count_completion();
-  void mark_recoveries();
-  void count_undos(JobId job, const Part& broker, std::size_t first_sum);
-  void mark_fates();
-  void hand_fates_down();
-  [[nodiscard]] PartId broker_behind(PartId store) const;
+  void count_undos(JobId job, const JobGroup& group, std::size_t first_sum);
   void count_deliveries();
+  // Calls `visit(LinkId, LinkRow&)` for each link of the connection.
+  template <class Visit>
+  void for_each_queue_of(LinkId connection, Visit visit) {
+    for (LinkId each = connection; each != kNoLink; each = board_.links[index(each)].next_queue)
+      visit(each, state_.links[index(each)]);
+  }
   void connect_if_both_up(LinkId link, EntryId cause);
   void schedule_moments();
   [[nodiscard]] bool is_hit_at_moment(const Injection& injection, bool hits_link, std::size_t place) const;
@@ -457,13 +486,13 @@ class Simulation {
   Reach reach_;
   FinishedRows finished_;
   std::size_t rows_after_drop_ = 0;
-  std::vector<std::uint8_t> fates_;  // job x queue, of the jobs that lack an effect; empty until needed
+  Fates fates_;  // empty until needed
   std::vector<Entry> entries_;
   std::vector<PartView> views_;
-  std::vector<const BoardStep*> client_steps_;  // by link
-  std::size_t parts_asked_at_ = 0;              // places: the crossings of each link, then the parts
-  std::vector<Questions> asked_of_board_;       // by place: what faults of the board want to be asked there
-  std::vector<Questions> asked_;                // the same, of whoever wants to be
+  std::vector<const BoardHandler*> client_handlers_;  // by link
+  std::size_t parts_asked_at_ = 0;                    // places: the crossings of each link, then the parts
+  std::vector<Questions> asked_of_board_;  // by place: what faults of the board want to be asked there
+  std::vector<Questions> asked_;           // the same, of whoever wants to be
   std::uint64_t targets_of_board_ = 0, targets_ = 0;  // the target_bit() of each point that a fault can hit
   Questions watched_questions_ = 0;
   std::span<const Injection> injections_;

@@ -34,7 +34,7 @@ struct JobRow {
   bool accepted : 1 = false;    // a submission of it was
   bool told_failed : 1 = false;     // the same
   std::uint64_t place : 27 = 0;     // among all jobs in the order of their first publish, from 1
-  std::uint64_t attempts : 27 = 0;  // keys the draws
+  std::uint64_t attempts : 27 = 0;  // by the first subscriber; see State::attempt_counts
   void hash(StateHasher& to) const {
     to.add_exact(first_published, static_cast<std::uint32_t>(place),
                  to.history(static_cast<std::uint32_t>(attempts)), to.history(publishes), stored, accepted,
@@ -63,15 +63,16 @@ struct SubmissionRow {
   std::uint16_t stored_by = 0;  // 1 + the process of its publisher that a broker has stored it from
   bool lacks_confirm = false;   // a relay has published it without confirms
   std::uint32_t call = kNone;   // of a handler that publishes it to a broker and waits; kNone: it does not
+  DestinationId destination{};  // of a producer's submission, from its first publish
   void hash(StateHasher& to) const {
     to.add(state, publishes);
-    to.add_exact(job, identity, amount, stored_by, lacks_confirm);
+    to.add_exact(job, identity, amount, stored_by, lacks_confirm, destination);
     if (state == SubmissionState::unconfirmed) to.add(last_published, previous, next);
   }
 };
 static_assert(sizeof(SubmissionRow) == 40);
 
-// What of a job came to a broker that has no users of its own.
+// What of a job came to a route at which not every job enters.
 struct RelayedRow {
   std::uint32_t publishes = 0, stored = 0;
   void hash(StateHasher& to) const {
@@ -102,17 +103,26 @@ struct StagedRow {
 };
 static_assert(sizeof(StagedRow) == 12);
 
-enum class MessageState : std::uint8_t { ready, unsettled, settled, dead_lettered, dropped, lost_in_crash };
+// A broker holds a message in the first three states.
+enum class MessageState : std::uint8_t {
+  delayed,
+  ready,
+  unsettled,
+  settled,
+  dead_lettered,
+  dropped,
+  lost_in_crash
+};
 
 struct MessageRow {
   JobId job{};
   SubmissionId submission{};
-  std::uint32_t place = 0;  // in its queue: an index into State::places
+  std::uint32_t place = 0;  // in its queue: an index into State::places; a delayed message has none yet
   std::uint32_t deliveries = 0;
   std::uint32_t spared = 0;  // of those, that were no tries
   DeliveryId latest = kNoDelivery;
   EntryId entry = kNoEntry;  // what put it into its place
-  std::uint32_t copy = 1;    // which stored publish of the job
+  std::uint32_t copy = 1;    // which stored publish of the job on its route
   Time since{};              // when it was stored, where that matters; once it is gone, when that was
   MessageState state = MessageState::ready;
   QueueId queue{};
@@ -120,8 +130,10 @@ struct MessageRow {
   std::uint8_t partition = 0;  // of its queue
   PartId broker{};
   std::uint8_t renamed = 0;  // how often it got a new message id
+  RouteId route{};
+  [[nodiscard]] bool is_held() const { return state <= MessageState::unsettled; }
   void hash(StateHasher& to) const {
-    to.add(submission, state, queue, to.limits_tries(broker) ? deliveries - spared : 0U);
+    to.add(submission, state, queue, route, to.limits_tries(broker) ? deliveries - spared : 0U);
     to.add_exact(place, to.history(deliveries), to.history(spared),
                  state == MessageState::settled ? to.measured(since) : since, renamed);
   }
@@ -223,7 +235,7 @@ struct AttemptRow {  // one for each worker
   std::uint32_t delivery = kNone;
   std::uint32_t event = kNone;  // slot of the pending step_done
   std::uint32_t next_free = kNone;
-  std::uint32_t number = 0;             // of the job's attempts, from 1
+  std::uint32_t number = 0;             // of its subscriber's attempts at the job, from 1; keys the draws
   EntryId entry = kNoEntry;             // the last entry of this attempt
   std::uint32_t call = kNone;           // whose answer is awaited
   std::uint32_t first_call = kNone;     // of the same step
@@ -232,6 +244,7 @@ struct AttemptRow {  // one for each worker
   std::uint32_t silence_timer = kNone;  // the same of heartbeats_overdue
   std::uint32_t kill_timer = kNone;     // slot of the pending invocation_overdue
   EntryId kept_by = kNoEntry;           // why its last request had no result
+  std::uint8_t handler = 0;             // BoardHandler::ordinal; it follows from the delivery
   std::uint8_t step = 0;
   std::uint8_t requests = 0;  // of a call that is repeated
   std::uint8_t failure = 0;   // an OnFailure, once it has failed
@@ -339,6 +352,7 @@ struct CallRow {  // a request to a database or a called part; it outlives the a
   std::uint8_t step = 0;             // of the handler
   std::uint8_t request = 1;          // which of that step and delivery
   bool rolls_back = false;           // the attempt is over, and awaits no answer
+  std::uint8_t handler = 0;          // as in AttemptRow
   std::uint32_t submission = kNone;  // of one that publishes
   Duration takes{};
   void hash(StateHasher& to) const {
@@ -364,9 +378,17 @@ struct LinkRow {  // the connection of a link, as each end knows it
   EntryId lost = kNoEntry;           // with which the client last lost it
   Time silent_until{};               // what crosses it before then comes then, or is lost with the connection
   bool loses_all = false;
+  // The rest of these flags and the next three members are a consumer's side of a link that delivers to it.
+  bool renewal_pending = false, commit_pending = false;
+  bool gives_up = false;  // the partitions that change hands, as soon as none of its deliveries runs
+  EntryId gives_up_for = kNoEntry;
+  // How many deliveries wait for one acknowledgment or commit that stands for them all, and the last one.
+  std::uint32_t kept = 0, last_kept = kNone;
   Time to_client{}, to_server{};  // nothing arrives earlier: one connection keeps the order
   void hash(StateHasher& to) const {
-    to.add(to.history(client_session), client_session - server_session, client_up, server_up, outstanding);
+    to.add(to.history(client_session), client_session - server_session, client_up, server_up, outstanding,
+           gives_up, kept);
+    if (kept > 0) to.add_delivery(last_kept);
     to.add_exact(cuts, loses_all, to.has_tag_keys() ? tags : 0U, outstanding == 0 ? kStart : ticks_from);
     if (to.counts_heartbeats()) to.add_exact(connected_at);
     const bool delays = std::max({silent_until, to_client, to_server}) > to.now();
@@ -375,7 +397,7 @@ struct LinkRow {  // the connection of a link, as each end knows it
     for (const Time until : {silent_until, to_client, to_server}) to.add_exact(std::max(until, to.now()));
   }
 };
-static_assert(sizeof(LinkRow) == 80);
+static_assert(sizeof(LinkRow) == 88);
 
 struct PartRow {
   bool up = true;
@@ -417,9 +439,10 @@ struct State {
   RowVector<TotalRow> totals;     // by cell; see entities.hpp
   RowVector<std::int64_t> reads;  // delivery x Board::read_columns; see read_by()
   RowVector<ScanRow> scans;
-  RowVector<RelayedRow> relayed;  // job x brokers without users
-  RowVector<Time> known;          // job x brokers that drop repeats: its first publish; kNever: none
-  RowVector<OutboxRow> outbox;    // of all databases, in the order in which they were committed
+  RowVector<RelayedRow> relayed;            // job x Board::relayed
+  RowVector<std::uint32_t> attempt_counts;  // job x the subscribers after the first, which counts in JobRow
+  RowVector<Time> known;                    // job x Board::known: its first publish; kNever: none
+  RowVector<OutboxRow> outbox;              // of all databases, in the order in which they were committed
   RowLog<MessageRow> messages;
   RowVector<Time> enqueued;  // by message, where the retention of a dead letter counts from then
   RowLog<MessageId> places;  // of all queues, in the order in which they were taken

@@ -104,10 +104,11 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   // A new member of State does not compile until it is named here. Five are not hashed: `places`, `ready` and
   // `unsettled` follow from the messages, and a row of `calls` or `reads` is hashed wherever something refers
   // to it.
-  const auto& [now, skipped, queue, jobs, submissions, effects, undos, totals, reads, scans, relayed, known,
-               outbox, messages, enqueued, places, deliveries, attempts, transactions, waiting, calls, record,
-               keys, kept, store_rows, load, ready, unsettled, staged, next_consumer, partitions, members,
-               positions, links, parts, part_bytes, fault_hits, counters, fingerprint, failed_check] = state_;
+  const auto& [now, skipped, queue, jobs, submissions, effects, undos, totals, reads, scans, relayed,
+               attempt_counts, known, outbox, messages, enqueued, places, deliveries, attempts, transactions,
+               waiting, calls, record, keys, kept, store_rows, load, ready, unsettled, staged, next_consumer,
+               partitions, members, positions, links, parts, part_bytes, fault_hits, counters, fingerprint,
+               failed_check] = state_;
   assert(submissions.ranges() == 1 && messages.first() == 0);
   hashed_events_.clear();
   queue.for_each([this](Time at, std::uint64_t sequence, const Event& event) {
@@ -122,6 +123,7 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
       transactions, waiting, keys, kept, store_rows, staged, partitions, members, positions, links, parts,
       std::span(deliveries.empty() ? nullptr : &deliveries[0], deliveries.size()).subspan(first_delivery));
   for (const PendingEvent& pending : hashed_events_) hash_event(pending, state_, hash);
+  for (const std::uint32_t begun : attempt_counts) hash.add_exact(hash.history(begun));
   for (const Time first : known) hash.add_exact(first);
   for (const Time at : enqueued) hash.add_exact(at);
   for (const Time until : load) hash.add(std::max(until, now));

@@ -10,6 +10,7 @@
 namespace ackboard {
 
 class Request;
+struct BoardHandler;
 struct BoardStep;
 struct Part;
 
@@ -71,7 +72,7 @@ struct StepKind {
   // Whether the worker sends that cleanup whenever the handler ends, even past a step with `ends_cleanup`.
   bool (*runs_at_end)(const BoardStep&) = [](const BoardStep&) { return false; };
   // Why the step is probably not what its author meant, as a note on the handler. Empty if it looks right.
-  Sentence (*doubt)(const Board&, const Part&, const BoardStep&) = nullptr;
+  Sentence (*doubt)(const Board&, const BoardHandler&, const BoardStep&) = nullptr;
   bool ends_cleanup = false;  // a failure at or after this step does not clean up the step that it follows
   // How long the step holds something that a slow handler can lose, or kEndless. The pause that a search
   // assumes by default outlasts it.

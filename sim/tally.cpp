@@ -9,24 +9,20 @@
 #include "sim/simulation.hpp"
 
 namespace ackboard {
-namespace {
-
-// What became of a job in one queue; bits, for several messages of a job may fare differently.
-constexpr std::uint8_t kHeld = 1;
-constexpr std::uint8_t kDeadLettered = 2;
-
-}  // namespace
 
 const Tally& Simulation::finish() {
   Latencies latencies = std::move(tally_.latencies);
   std::vector<EffectSum> effects = std::move(tally_.effects);
   std::vector<std::uint64_t> outcomes = std::move(tally_.outcomes);
+  std::vector<ProducerSum> producers = std::move(tally_.producers);
   outcomes.assign(board_.outcomes.size(), 0);
+  producers.assign(board_.parts.size(), {});
   latencies.clear(board_.jobs);
   tally_ = {};
   tally_.latencies = std::move(latencies);
   tally_.effects = std::move(effects);
   tally_.outcomes = std::move(outcomes);
+  tally_.producers = std::move(producers);
   tally_.counters = state_.counters;
   tally_.ending = ending_;
   if (!board_.schedulers.empty() && scans_without_end(*this))
@@ -41,12 +37,10 @@ const Tally& Simulation::finish() {
   return tally_;
 }
 
-// Of which somebody was to hear.
 bool Simulation::is_any_in_outbox() const {
   const std::span<const OutboxRow> rows = state_.open_outbox();
   return std::any_of(rows.begin(), rows.end(), [this](const OutboxRow& row) {
-    const bool is_sent = state_.submissions[index(row.submission)].state == SubmissionState::accepted;
-    return !is_sent && broker_behind(row.store) != kNoPart;
+    return state_.submissions[index(row.submission)].state != SubmissionState::accepted;
   });
 }
 
@@ -58,7 +52,8 @@ bool Simulation::nothing_comes() const {
   });
   state_.queue.for_each([&](Time, std::uint64_t, const Event& event) {
     comes = comes || event.signal == Signal::publish_arrives || event.signal == Signal::asked_again ||
-            event.signal == Signal::scan_due || event.signal == Signal::job_due;
+            event.signal == Signal::scan_due || event.signal == Signal::job_due ||
+            event.signal == Signal::later_message_due;
   });
   return !comes;
 }
@@ -66,19 +61,15 @@ bool Simulation::nothing_comes() const {
 void Simulation::count_jobs() {
   fates_.clear();
   if (std::any_of(state_.jobs.begin(), state_.jobs.end(), [](const JobRow& row) { return row.missing > 0; }))
-    mark_fates();
+    fates_.find(*this);
   tally_.first_published = kNever;
   std::size_t first_sum = 0;
-  for (const Part& broker : board_.parts) {
-    if (broker.role != Role::broker) continue;
-    const std::size_t sums = first_sum + broker.effects.size();
+  for (const JobGroup& group : board_.groups) {
+    const std::size_t sums = first_sum + group.effects.size();
     if (tally_.effects.size() < sums) tally_.effects.resize(sums);
-    std::fill_n(tally_.effects.begin() + static_cast<std::ptrdiff_t>(first_sum), broker.effects.size(),
+    std::fill_n(tally_.effects.begin() + static_cast<std::ptrdiff_t>(first_sum), group.effects.size(),
                 EffectSum{});
-    for (const LinkId link : broker.links) {
-      const Part& users = board_.parts[index(board_.links[index(link)].client)];
-      if (users.jobs > 0) count_jobs_of(users, broker, first_sum);
-    }
+    for (const PartId producer : group.producers) count_jobs_of(producer, first_sum);
     first_sum = sums;
   }
   if (board_.has_entities) count_entities(*this, tally_);
@@ -86,45 +77,51 @@ void Simulation::count_jobs() {
     tally_.effects_in_rows += tally_.effects[at].effects;
     tally_.duplicates += tally_.effects[at].duplicates;
   }
-  if (tally_.applied == board_.jobs) tally_.completed_at = tally_.last_applied_at;
-  if (tally_.applied < board_.jobs && tally_.without_end == 0) count_completion();
+  count_completion();
 }
 
-void Simulation::count_jobs_of(const Part& users, const Part& broker, std::size_t first_sum) {
-  const bool is_plain = broker.end_rules.is_plain();
+void Simulation::count_jobs_of(PartId producer, std::size_t first_sum) {
+  const Part& users = board_.parts[index(producer)];
+  const JobGroup& group = board_.groups[index(users.group)];
+  const bool is_plain = std::ranges::all_of(group.end_rules, &EndRules::is_plain);
+  const std::size_t copies = board_.route_of(users.destination).takers.size();  // one in each queue
+  ProducerSum& sum = tally_.producers[index(producer)];
+  sum = {.first_latency = tally_.latencies.size(), .without_end = tally_.without_end};
+  const Time last_of_others = std::exchange(tally_.last_applied_at, kStart);
   for (std::uint32_t at = 0; at < users.jobs; ++at) {
     const JobId job{static_cast<std::uint32_t>(users.first_job) + at};
     const JobRow& row = state_.jobs[index(job)];
     if (row.publishes > 0) tally_.first_published = std::min(tally_.first_published, row.first_published);
     tally_.publishes += row.publishes;
-    tally_.messages += row.stored * broker.queues.size();  // each queue has a copy
+    tally_.messages += row.stored * copies;
     if (board_.relayed > 0) count_relayed(job);
     tally_.accepted += std::uint64_t{row.accepted};
     tally_.told_failed += std::uint64_t{row.told_failed && !row.accepted};
-    const Time last_effect = count_effects(job, broker, first_sum);
+    const Time last_effect = count_effects(job, group, first_sum);
     row.missing == 0 && is_plain ? count_applied(job, last_effect)
-                                 : count_end(job, broker, first_sum, last_effect);
+                                 : count_end(job, group, first_sum, last_effect);
   }
   for (std::uint32_t at = 0; board_.has_undos && at < users.jobs; ++at)
-    count_undos(JobId{static_cast<std::uint32_t>(users.first_job) + at}, broker, first_sum);
+    count_undos(JobId{static_cast<std::uint32_t>(users.first_job) + at}, group, first_sum);
+  sum.latencies = tally_.latencies.size() - sum.first_latency;
+  sum.without_end = tally_.without_end - sum.without_end;
+  sum.completed_at = tally_.last_applied_at;
+  tally_.last_applied_at = std::max(tally_.last_applied_at, last_of_others);
 }
 
-// Its messages at brokers that have no users.
+// Its messages on the routes that are no entries.
 void Simulation::count_relayed(JobId job) {
-  for (std::size_t at = 0; at < board_.parts.size(); ++at) {
-    const Part& part = board_.parts[at];
-    const PartId id{static_cast<std::uint16_t>(at)};
-    if (part.role == Role::broker && part.origin != id)
-      tally_.messages += relayed_row(job, id).stored * part.queues.size();
+  for (const Route& route : board_.routes) {
+    if (!route.is_entry()) tally_.messages += relayed_row(job, route).stored * route.takers.size();
   }
 }
 
 // Returns when the job got the last of its effects.
-ACKBOARD_INLINE Time Simulation::count_effects(JobId job, const Part& broker, std::size_t first_sum) {
+ACKBOARD_INLINE Time Simulation::count_effects(JobId job, const JobGroup& group, std::size_t first_sum) {
   const JobRow& job_row = state_.jobs[index(job)];
   Time complete = kStart;
   bool charged_twice = false;
-  for (std::size_t effect = 0; effect < broker.effects.size(); ++effect) {
+  for (std::size_t effect = 0; effect < group.effects.size(); ++effect) {
     const EffectRow& row = effect_row(job, static_cast<std::uint8_t>(effect));
     if (row.effects == 0) continue;
     complete = std::max(complete, row.first);
@@ -134,10 +131,10 @@ ACKBOARD_INLINE Time Simulation::count_effects(JobId job, const Part& broker, st
     const std::uint32_t redone = board_.has_undos ? state_.undos[effect_place(job, effect)].redone : 0;
     if (row.effects == 1 + redone) continue;
     sum.duplicates += row.effects - 1 - redone;
-    charged_twice = charged_twice || broker.effects[effect].is_charge();
+    charged_twice = charged_twice || group.effects[effect].is_charge();
   }
   tally_.jobs_charged_twice += std::uint64_t{charged_twice};
-  if (job_row.told_failed && !job_row.accepted && job_row.missing < missing_at_first(broker.effects))
+  if (job_row.told_failed && !job_row.accepted && job_row.missing < missing_at_first(group.effects))
     ++tally_.told_wrong;
   return complete;
 }
@@ -150,16 +147,23 @@ ACKBOARD_INLINE void Simulation::count_applied(JobId job, Time complete) {
   tally_.last_applied_at = std::max(tally_.last_applied_at, complete);
 }
 
-void Simulation::count_undos(JobId job, const Part& broker, std::size_t first_sum) {
-  for (std::size_t effect = 0; effect < broker.effects.size(); ++effect)
+void Simulation::count_undos(JobId job, const JobGroup& group, std::size_t first_sum) {
+  for (std::size_t effect = 0; effect < group.effects.size(); ++effect)
     tally_.effects[first_sum + effect].duplicates += state_.undos[effect_place(job, effect)].surplus;
 }
 
-void Simulation::count_end(JobId job, const Part& broker, std::size_t first_sum, Time last_effect) {
-  const JobEffects effects = effects_in(*this, broker, job);
-  const JobEnd end = end_of(board_, broker.end_rules, effects);
-  if ((!end.is_applied || end.is_wrong) && fates_.empty()) mark_fates();
-  end.is_applied ? count_applied(job, last_effect) : count_missing(job, end, broker, first_sum);
+void Simulation::count_end(JobId job, const JobGroup& group, std::size_t first_sum, Time last_effect) {
+  const EndRules& rules = end_rules_of(board_, job);
+  const JobEffects effects = effects_in(*this, job);
+  JobEnd end = end_of(board_, rules, effects);
+  // A case without effects is applied as soon as the job is accepted.
+  end.is_applied = end.is_applied && (effects.applied.any() || state_.jobs[index(job)].accepted);
+  if ((!end.is_applied || end.is_wrong) && fates_.empty()) fates_.find(*this);
+  last_effect = std::max(last_effect, state_.jobs[index(job)].first_published);
+  for (std::size_t effect = 0; (effects.undone & rules.spared).any() && effect < group.effects.size();
+       ++effect)
+    last_effect = std::max(last_effect, state_.undos[effect_place(job, effect)].last);
+  end.is_applied ? count_applied(job, last_effect) : count_missing(job, end, group, first_sum);
   if (!state_.jobs[index(job)].accepted) return;
   if (end.outcome) {
     ++tally_.outcomes[*end.outcome];
@@ -167,15 +171,15 @@ void Simulation::count_end(JobId job, const Part& broker, std::size_t first_sum,
   }
   if (!end.is_wrong) return;
   ++tally_.wrong_outcomes;
-  if (ending_ == Ending::until && is_pending(job) && can_still_end_well(board_, broker, effects.standing)) {
+  if (ending_ == Ending::until && is_pending(job) && can_still_end_well(board_, rules, effects.standing)) {
     ++tally_.cut_off_outcomes;
     reach_.has_cut_off_job = true;
   }
 }
 
-// Of a job that lacks effects: each has a queue whose consumers were to have it. One that is to have none
-// lacks one all the same, of the first queue.
-void Simulation::count_missing(JobId job, const JobEnd& end, const Part& broker, std::size_t first_sum) {
+// Counts a job that is not applied. A job that is to have no effect lacks one all the same, of its first
+// subscriber.
+void Simulation::count_missing(JobId job, const JobEnd& end, const JobGroup& group, std::size_t first_sum) {
   const JobRow& row = state_.jobs[index(job)];
   tally_.undone += std::uint64_t{end.is_undone};
   tally_.declined += std::uint64_t{end.is_declined};
@@ -190,21 +194,25 @@ void Simulation::count_missing(JobId job, const JobEnd& end, const Part& broker,
   const bool is_told = row.accepted || row.told_failed;
   bool held = false, dead_lettered = false;
   std::uint64_t lost = 0;
-  const auto judge = [&](QueueId queue, EffectSum* sum, bool is_missing) {
-    const std::uint8_t fate = fates_[index(job) * board_.queues.size() + index(queue)];
-    held = held || (fate & kHeld) != 0;
-    dead_lettered = dead_lettered || (fate & kDeadLettered) != 0;
+  const auto judge = [&](const SubscriberSet& subscribers, EffectSum* sum, bool is_missing) {
+    const std::uint8_t fate = fates_.at(job, subscribers);
+    held = held || (fate & Fates::kHeld) != 0;
+    dead_lettered = dead_lettered || (fate & Fates::kDeadLettered) != 0;
     if (fate != 0 || !is_missing) return;
     ++lost;
     if (row.accepted && sum != nullptr) ++sum->lost;
   };
-  for (std::size_t effect = 0; effect < broker.effects.size(); ++effect) {
-    if (end.missing[effect] || end.not_undone[effect] ||
-        (broker.effects[effect].is_required && !stands(job, effect)))
-      judge(broker.effects[effect].queue, &tally_.effects[first_sum + effect], end.missing[effect]);
+  const EndRules& rules = end_rules_of(board_, job);
+  for (std::size_t effect = 0; effect < group.effects.size(); ++effect) {
+    if (end.missing[effect] || end.not_undone[effect] || (rules.required[effect] && !stands(job, effect)))
+      judge(group.effects[effect].appliers, &tally_.effects[first_sum + effect], end.missing[effect]);
+    if (end.surplus[effect]) judge(group.effects[effect].undoers, nullptr, false);
   }
-  if (broker.end_rules.required.none() && broker.end_rules.statuses.all.none())
-    judge(broker.queues.front(), nullptr, broker.end_rules.allowed.empty());
+  if (rules.required.none() && rules.spared.none() && rules.statuses.all.none()) {
+    const std::vector<Route::Taker>& takers = board_.routes[index(rules.entries.front())].takers;
+    judge(takers.empty() ? SubscriberSet() : SubscriberSet().set(index(takers.front().subscriber)), nullptr,
+          rules.allowed.empty());
+  }
   // A run that was cut short leaves users who would have published again.
   const bool may_come = held || (!is_told && tally_.ending != Ending::drained);
   tally_.half_done += std::uint64_t{end.is_partial && !may_come};
@@ -220,107 +228,32 @@ void Simulation::count_missing(JobId job, const JobEnd& end, const Part& broker,
   }
 }
 
-// Every job has its effects or was set aside.
+// A job ends when it has its effects, is withdrawn, or is set aside.
 void Simulation::count_completion() {
-  Time completed = tally_.last_applied_at;
-  for_each_dead_letter([&](const MessageRow& row) {
-    if (!end_of(*this, row.job).is_applied) completed = std::max(completed, row.since);
-  });
+  const auto end_at = [this](JobId job, Time at) {
+    Time& last =
+        tally_.producers[static_cast<std::size_t>(&board_.users_of(job) - board_.parts.data())].completed_at;
+    last = std::max(last, at);
+  };
+  if (tally_.applied < board_.jobs) {
+    for_each_dead_letter([&](const MessageRow& row) {
+      if (!end_of(*this, row.job).is_applied) end_at(row.job, row.since);
+    });
+  }
   for (std::uint32_t job = 0; tally_.withdrawn > 0 && job < board_.jobs; ++job) {
     if (is_applied(JobId{job})) continue;
     for (std::size_t effect = 0; effect < board_.most_effects; ++effect) {
       const std::size_t place = effect_place(JobId{job}, effect);
-      if (!state_.undos.empty()) completed = std::max(completed, state_.undos[place].last);
-      if (!board_.outcomes.empty()) completed = std::max(completed, state_.effects[place].first);
+      if (!state_.undos.empty()) end_at(JobId{job}, state_.undos[place].last);
+      if (!board_.outcomes.empty() || board_.has_services) end_at(JobId{job}, state_.effects[place].first);
     }
   }
-  tally_.completed_at = completed;
-}
-
-// Who still holds the jobs that lack an effect: a queue, a consumer, a publish on its way, a dead-letter
-// queue.
-void Simulation::mark_fates() {
-  const std::size_t queues = board_.queues.size();
-  fates_.assign(board_.jobs * queues, 0);
-  const auto mark = [&](JobId job, QueueId queue, std::uint8_t fate) {
-    fates_[index(job) * queues + index(queue)] |= fate;
-  };
-  const auto mark_message = [&](const MessageRow& row, std::uint8_t fate) { mark(row.job, row.queue, fate); };
-  const auto mark_publish = [&](JobId job, PartId broker) {
-    for (const QueueId queue : board_.parts[index(broker)].queues) mark(job, queue, kHeld);
-  };
-  for (const MessageRow& row : state_.messages) {
-    if (row.state == MessageState::ready || row.state == MessageState::unsettled) mark_message(row, kHeld);
-  }
-  for_each_dead_letter([&](const MessageRow& row) { mark_message(row, kDeadLettered); });
-  for (const DeliveryRow& row : state_.deliveries) {
-    const LinkRow& link = state_.links[index(row.link)];
-    const bool arrives = row.client_side == ClientSide::travelling && row.session == link.client_session;
-    const bool at_consumer =
-        row.client_side == ClientSide::buffered || row.client_side == ClientSide::running;
-    if (arrives || at_consumer) mark_message(state_.messages[index(row.message)], kHeld);
-  }
-  state_.queue.for_each([&](Time, std::uint64_t, const Event& event) {
-    const auto server = [&](LinkId link) { return board_.links[index(link)].server; };
-    if (event.signal == Signal::publish_arrives)
-      mark_publish(state_.submissions[event.subject].job, server(event.link));
-    if (event.signal == Signal::asked_again)
-      mark_publish(JobId{event.subject}, server(board_.parts[index(event.part)].links.front()));
-    // What was asked of others goes on, whatever became of who asked.
-    const bool asked = event.signal == Signal::request_arrives || event.signal == Signal::work_done;
-    if (asked)
-      mark_message(state_.messages[index(state_.deliveries[state_.calls[event.subject].delivery].message)],
-                   kHeld);
-  });
-  for (const OutboxRow& row : state_.open_outbox()) {
-    const SubmissionRow& submission = state_.submissions[index(row.submission)];
-    const PartId broker = broker_behind(row.store);
-    if (broker != kNoPart && submission.state != SubmissionState::accepted)
-      mark_publish(submission.job, broker);
-  }
-  if (board_.relayed > 0) hand_fates_down();
-  if (board_.relayed > 0 || !board_.schedulers.empty() || board_.has_statuses) mark_recoveries();
-}
-
-// A scan, a compensation or a transition that is still to come can change any effect of its job.
-void Simulation::mark_recoveries() {
-  const std::size_t queues = board_.queues.size();
-  for (std::uint32_t job = 0; job < board_.jobs; ++job) {
-    const std::span<std::uint8_t> fates(&fates_[job * queues], queues);
-    bool is_held = awaits_scan(*this, JobId{job});
-    for (std::size_t queue = 0; queue < queues; ++queue)
-      is_held = is_held || ((fates[queue] & kHeld) != 0 &&
-                            can_change_course(board_, JobId{job}, QueueId{static_cast<std::uint8_t>(queue)}));
-    for (std::uint8_t& fate : fates) fate |= is_held ? kHeld : 0;
-  }
+  if (tally_.without_end == 0)
+    tally_.completed_at = std::ranges::max(tally_.producers, {}, &ProducerSum::completed_at).completed_at;
 }
 
 bool Simulation::is_pending(JobId job) const {
-  const std::span fates(&fates_[index(job) * board_.queues.size()], board_.queues.size());
-  return std::any_of(fates.begin(), fates.end(), [](std::uint8_t fate) { return (fate & kHeld) != 0; });
-}
-
-// Of a message that is still to come through somebody's hands, what he has decides.
-void Simulation::hand_fates_down() {
-  const std::size_t queues = board_.queues.size();
-  for (std::size_t round = 1; round <= board_.relayed; ++round) {
-    for (std::size_t queue = 0; queue < queues; ++queue) {
-      for (const QueueId above : board_.queues[queue].fed_by) {
-        for (std::size_t job = 0; job < board_.jobs; ++job)
-          fates_[job * queues + queue] |= fates_[job * queues + index(above)];
-      }
-    }
-  }
-}
-
-// To which its outbox is sent; kNoPart: nobody reads it.
-PartId Simulation::broker_behind(PartId store) const {
-  for (const LinkId link : board_.parts[index(store)].links) {
-    const Link& each = board_.links[index(link)];
-    if (each.talk == Talk::relaying)
-      return board_.links[index(board_.parts[index(each.client)].links.front())].server;
-  }
-  return kNoPart;
+  return (fates_.at(job, SubscriberSet().set()) & Fates::kHeld) != 0;
 }
 
 void Simulation::count_deliveries() {

@@ -50,11 +50,18 @@ enum class Ending : std::uint8_t {
   event_limit,  // the limit of events came first
 };
 
-// Of one effect of the jobs: whose consumers have it, and its name, as in Part::effects.
+// Of one member of JobGroup::effects.
 struct EffectSum {
   std::uint64_t effects = 0;
   std::uint64_t duplicates = 0;
   std::uint64_t lost = 0;  // that accepted jobs lack and that nothing will bring
+};
+
+// The times of one producer's jobs.
+struct ProducerSum {
+  std::size_t first_latency = 0, latencies = 0;  // in Tally::latencies
+  std::uint64_t without_end = 0;                 // as in Tally
+  Time completed_at{};                           // only valid if every job has an end
 };
 
 // Summed up at the end.
@@ -87,10 +94,11 @@ struct Tally {
   std::optional<Time> completed_at;  // nothing if a job neither has its effects nor was set aside
   std::optional<Time> drained_at;    // nothing if a broker still holds something
   Time first_published{};
-  Time last_applied_at{};          // when the last job had all its effects
-  std::string fault;               // a broken invariant of the engine, found by the books; empty: none
-  Latencies latencies;             // publish to the last missing effect, of the applied jobs in order
-  std::vector<EffectSum> effects;  // of each broker, in the order of the parts, as many as it has effects
+  Time last_applied_at{};              // when the last job had all its effects
+  std::string fault;                   // a broken invariant of the engine, found by the books; empty: none
+  Latencies latencies;                 // publish to the last missing effect, of the applied jobs in order
+  std::vector<EffectSum> effects;      // of each of Board::groups in turn
+  std::vector<ProducerSum> producers;  // by part
 
   std::vector<std::uint64_t> outcomes;  // accepted jobs, for each of Board::outcomes
   std::uint64_t wrong_outcomes = 0;

@@ -23,7 +23,8 @@ Sent Simulation::send_asked(Crossing what, const Passage& passage, Event& event,
                    passage.queue,
                    passage.job,
                    passage.copy,
-                   passage.number};
+                   passage.number,
+                   passage.route};
   event.part = goes_to_server(what) ? link.server : link.client;
   event.cause = entry;
   Verdict lost = (asked_here & only(Question::crossing)) != 0 && may_hit(point.job, point.number)
@@ -47,10 +48,15 @@ Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultP
     return (asked_[place] & only(question)) != 0 && may_hit(point.job, point.number) ? first_hit(point)
                                                                                      : Verdict{};
   };
+  const auto note_passage = [&](What happened) {
+    entry = keeps_entries() ? append_entry({state_.now, happened, 0, from, passage.job, passage.message,
+                                            number, entry, kNoEntry, passage.route})
+                            : kNoEntry;
+  };
   const bool is_lost_alone = lost.hits && link.loses_one_alone;
   if (!lost.hits && link.loses_one_alone) lost = asked(Question::connection);
   if (lost.hits || is_dead(event.link)) {
-    entry = note(loss_of(what), from, passage.job, passage.message, number, entry);
+    note_passage(loss_of(what));
     if (lost.hits && !is_lost_alone)
       cut_link(event.link, lost.amount, lose_connection(event.link, event.session, entry));
     return Sent::lost;
@@ -60,7 +66,7 @@ Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultP
   Duration way = way_of(link, passage);
   if (const Verdict slow = asked(Question::travelling); slow.hits) {
     way = sum_of(way * slow.factor, slow.amount);
-    entry = note(What::slowed, from, passage.job, passage.message, number, entry);
+    note_passage(What::slowed);
   }
   event.cause = entry;
   arrive(what, way, event);
@@ -70,8 +76,9 @@ Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultP
 // A message and its response share one draw, so that their sum has the stated percentiles.
 Duration Simulation::way_of(const Link& link, const Passage& passage) {
   if (!link.spread || link.way == Duration::zero()) return link.way;
+  const std::uint32_t topic = board_.routes[index(passage.route)].topic_hash;
   const DrawKey key{(std::uint64_t{passage.copy} << 32U) | index(passage.job),
-                    (passage.number << 8U) | passage.request, passage.step};
+                    ((passage.number << 8U) | passage.request) ^ topic, passage.step};
   return draw_from(*link.spread, Stream(seed_, link.name_hash, Purpose::latency), key) / 2;
 }
 
@@ -114,7 +121,8 @@ ACKBOARD_INLINE Passage Simulation::passage_of(const DeliveryRow& delivery) cons
           delivery.number,
           0,
           0,
-          static_cast<std::uint8_t>(message.queue)};
+          static_cast<std::uint8_t>(message.queue),
+          message.route};
 }
 
 ACKBOARD_INLINE Passage Simulation::passage_of(const CallRow& call) const {
@@ -125,13 +133,24 @@ ACKBOARD_INLINE Passage Simulation::passage_of(const CallRow& call) const {
 }
 
 void Simulation::on_connection_closed(const Event& event) {
-  LinkRow& row = state_.links[index(event.link)];
+  const LinkRow& row = state_.links[index(event.link)];
   if (!row.server_up || row.server_session != event.session) return;  // an older one
-  row.server_up = false;
-  row.outstanding = 0;
-  const EntryId closed =
-      note(What::connection_closed, event.part, kNoJob, kNoMessage, 0, event.cause, link_detail(event.link));
-  board_.parts[index(event.part)].kind->on_client(*this, event.part, event, false, closed);
+  close_at_server(event, note(What::connection_closed, event.part, kNoJob, kNoMessage, 0, event.cause,
+                              link_detail(event.link)));
+}
+
+// Every queue of the connection is closed first, so that the server sends nothing into one of them.
+void Simulation::close_at_server(Event event, EntryId cause) {
+  const LinkId connection = event.link;
+  const PartId server = board_.links[index(connection)].server;
+  for_each_queue_of(connection, [](LinkId, LinkRow& row) {
+    row.server_up = false;
+    row.outstanding = 0;
+  });
+  for_each_queue_of(connection, [&](LinkId each, LinkRow&) {
+    event.link = each;
+    board_.parts[index(server)].kind->on_client(*this, server, event, false, cause);
+  });
 }
 
 void Simulation::on_subscription(const Event& event) {
@@ -147,14 +166,12 @@ void Simulation::on_subscription(const Event& event) {
 }
 
 EntryId Simulation::close_connection(LinkId link_id, EntryId cause, bool client_listens) {
+  link_id = board_.links[index(link_id)].connection;
   const Link& link = board_.links[index(link_id)];
-  LinkRow& row = state_.links[index(link_id)];
-  const Event closed{.link = link_id, .session = row.server_session};
+  const Event closed{.link = link_id, .session = state_.links[index(link_id)].server_session};
   const EntryId entry =
       note(What::given_up_on, link.server, kNoJob, kNoMessage, 0, cause, link_detail(link_id));
-  row.server_up = false;
-  row.outstanding = 0;
-  board_.parts[index(link.server)].kind->on_client(*this, link.server, closed, false, entry);
+  close_at_server(closed, entry);
   if (client_listens)
     schedule(link.one_way, {.part = link.client,
                             .signal = Signal::silence_noticed,
@@ -165,22 +182,25 @@ EntryId Simulation::close_connection(LinkId link_id, EntryId cause, bool client_
 }
 
 EntryId Simulation::lose_connection(LinkId link_id, std::uint16_t session, EntryId cause) {
+  link_id = board_.links[index(link_id)].connection;
   const Link& link = board_.links[index(link_id)];
-  LinkRow& row = state_.links[index(link_id)];
-  if (!row.client_up || row.client_session != session) return cause;  // lost already
-  row.client_up = false;
+  if (const LinkRow& row = state_.links[index(link_id)]; !row.client_up || row.client_session != session)
+    return cause;  // lost already
   const EntryId lost =
       note(What::connection_lost, link.client, kNoJob, kNoMessage, 0, cause, link_detail(link_id));
-  row.lost = lost;
   schedule(link.one_way, {.part = link.server,
                           .signal = Signal::connection_closed,
                           .link = link_id,
-                          .session = row.client_session,
+                          .session = session,
                           .cause = lost});
-  ++row.client_session;
-  // Traffic that is delayed on this connection does not hold up the next one.
-  row.to_client = std::min(row.to_client, state_.now);
-  row.to_server = std::min(row.to_server, state_.now);
+  for_each_queue_of(link_id, [&](LinkId, LinkRow& row) {
+    row.client_up = false;
+    row.lost = lost;
+    ++row.client_session;
+    // Traffic that is delayed on this connection does not hold up the next one.
+    row.to_client = std::min(row.to_client, state_.now);
+    row.to_server = std::min(row.to_server, state_.now);
+  });
   const PartKind* kind = board_.parts[index(link.client)].kind;
   if (state_.parts[index(link.client)].up) kind->on_connection(*this, link.client, link_id, false, lost);
   connect_if_both_up(link_id, lost);
@@ -190,7 +210,7 @@ EntryId Simulation::lose_connection(LinkId link_id, std::uint16_t session, Entry
 void Simulation::connect_if_both_up(LinkId link_id, EntryId cause) {
   const Link& link = board_.links[index(link_id)];
   LinkRow& row = state_.links[index(link_id)];
-  if (row.client_up || row.connecting != kNone || row.cuts > 0) return;
+  if (link.connection != link_id || row.client_up || row.connecting != kNone || row.cuts > 0) return;
   if (!state_.parts[index(link.client)].up || !state_.parts[index(link.server)].up) return;
   row.connecting = schedule(
       link.reconnect, {.part = link.client, .signal = Signal::connected, .link = link_id, .cause = cause});
@@ -198,28 +218,30 @@ void Simulation::connect_if_both_up(LinkId link_id, EntryId cause) {
 
 void Simulation::on_connected(const Event& event) {
   const Link& link = board_.links[index(event.link)];
-  LinkRow& row = state_.links[index(event.link)];
-  row.connecting = kNone;
-  row.client_up = true;
-  row.connected_at = state_.now;
-  // A fast request must not overtake the connection that it is sent on.
-  if (link.spread) row.to_server = later(state_.now, link.one_way);
+  state_.links[index(event.link)].connecting = kNone;
   const PartKind* kind = board_.parts[index(link.client)].kind;
   const EntryId reconnected =
       note(What::reconnected, link.client, kNoJob, kNoMessage, 0, event.cause, link_detail(event.link));
-  schedule(link.one_way, {.part = link.server,
-                          .signal = Signal::subscription_arrives,
-                          .link = event.link,
-                          .session = row.client_session,
-                          .subject = kind->held == nullptr ? 0 : kind->held(*this, link.client),
-                          .number = state_.parts[index(link.server)].crashes,
-                          .cause = reconnected});
+  for_each_queue_of(event.link, [&](LinkId each, LinkRow& row) {
+    row.client_up = true;
+    row.connected_at = state_.now;
+    // A fast request must not overtake the connection that it is sent on.
+    if (link.spread) row.to_server = later(state_.now, link.one_way);
+    schedule(link.one_way, {.part = link.server,
+                            .signal = Signal::subscription_arrives,
+                            .link = each,
+                            .session = row.client_session,
+                            .subject = kind->held == nullptr ? 0 : kind->held(*this, link.client, each),
+                            .number = state_.parts[index(link.server)].crashes,
+                            .cause = reconnected});
+  });
   kind->on_connection(*this, link.client, event.link, true, reconnected);
 }
 
 // Until `lasts` is over no new connection is there.
 void Simulation::cut_link(LinkId link_id, Duration lasts, EntryId cause) {
   if (lasts == Duration::zero()) return;
+  link_id = board_.links[index(link_id)].connection;
   LinkRow& row = state_.links[index(link_id)];
   if (row.connecting != kNone) state_.queue.cancel(row.connecting);
   row.connecting = kNone;
@@ -251,11 +273,17 @@ Time Simulation::silence_noticed_at(LinkId link_id, Time last_sent) const {
 // heartbeat loses all, and its connection.
 void Simulation::fall_silent(LinkId link_id, Duration lasts, EntryId cause) {
   LinkRow& row = state_.links[index(link_id)];
-  row.silent_until = later(state_.now, lasts);
-  if (board_.links[index(link_id)].has_positions) miss_heartbeats(link_id, row.silent_until, cause);
+  Time last_sent = kStart;
+  for_each_queue_of(link_id, [&](LinkId each, LinkRow& of_queue) {
+    of_queue.silent_until = later(state_.now, lasts);
+    last_sent = std::max(last_sent, std::min(of_queue.to_server, state_.now));
+    if (board_.links[index(each)].has_positions) miss_heartbeats(each, of_queue.silent_until, cause);
+  });
   const PartId client = board_.links[index(link_id)].client;
-  const Time noticed = silence_noticed_at(link_id, std::min(row.to_server, state_.now));
-  row.loses_all = row.client_up && row.silent_until > noticed;
+  const Time noticed = silence_noticed_at(link_id, last_sent);
+  for_each_queue_of(link_id, [noticed](LinkId, LinkRow& of_queue) {
+    of_queue.loses_all = of_queue.client_up && of_queue.silent_until > noticed;
+  });
   if (!row.loses_all) return;
   cut_link(link_id, lasts, cause);
   state_.queue.push(noticed, {.part = client,
@@ -279,6 +307,7 @@ void Simulation::crash(PartId part_id, Duration restart_after, EntryId cause, st
   }
   part.kind->on_crash(*this, part_id, crashed);
   for (const LinkId link : part.links) {
+    if (board_.links[index(link)].connection != link) continue;
     LinkRow& connection = state_.links[index(link)];
     if (connection.connecting != kNone) state_.queue.cancel(connection.connecting);
     connection.connecting = kNone;

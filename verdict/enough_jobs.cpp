@@ -14,13 +14,30 @@ bool is_order_goal(const Goal& goal) {
   return goal.measure->told_by == ToldBy::out_of_order && !goal.is_any();
 }
 
-// An overflow would be the added jobs' own doing.
+// An overflow would be the added jobs' own doing. A scope has that many jobs of each case.
 std::uint32_t within_length_limits(const Board& board, std::int64_t jobs) {
+  std::int64_t cases = 1;
+  for (const Part& part : board.parts) cases = std::max<std::int64_t>(cases, std::ssize(part.cases));
   for (const Part& part : board.parts) {
     if (const auto* broker = std::any_cast<BrokerParams>(&part.params))
-      jobs = std::min(jobs, broker->length_limit.value_or(jobs));
+      jobs = std::min(jobs, broker->length_limit.value_or(jobs * cases) / cases);
   }
   return static_cast<std::uint32_t>(std::clamp<std::int64_t>(jobs, 1, kMostAddedJobs));
+}
+
+std::int64_t jobs_needed_for(const Board& board, const Link& link) {
+  const BrokerQueue& queue = board.queues[index(link.queue)];
+  // With this many, some consumer or partition gets a second message.
+  const auto second =
+      static_cast<std::int64_t>(link.has_positions ? queue.partitions : queue.consumers.size()) + 1;
+  const bool shares_offset = link.has_positions && (board.parts[index(link.client)].workers > 1 ||
+                                                    !link.settings.handler_commits() || board.stores_offsets);
+  // The consumers of a queue take turns, so each must get a batch.
+  const std::int64_t batches =
+      link.settings.batch > 1 ? link.settings.batch * std::ssize(queue.consumers) : 1;
+  const bool needs_second =
+      board.has_tag_keys || shares_offset || board.params<BrokerParams>(link.server).ack_covers_earlier;
+  return std::max({batches, link.settings.ack_every, needs_second ? second : 1});
 }
 
 std::uint32_t jobs_needed_at_once(const Variant& variant) {
@@ -34,22 +51,8 @@ std::uint32_t jobs_needed_at_once(const Variant& variant) {
     const PartId id{static_cast<std::uint16_t>(at)};
     if (part.role == Role::publisher && board.params<UsersParams>(id).content == Content::alike)
       needed = std::max<std::int64_t>(needed, 2);
-    if (part.role != Role::consumer) continue;
-    const auto& consumer = board.params<ConsumerParams>(id);
-    const Link& link = board.links[index(part.links.front())];
-    const BrokerQueue& queue = board.queues[index(link.queue)];
-    // With this many, some consumer or partition gets a second message.
-    const auto second =
-        static_cast<std::int64_t>(link.has_positions ? queue.partitions : queue.consumers.size()) + 1;
-    const bool shares_offset =
-        link.has_positions && (part.workers > 1 || !consumer.handler_commits() || board.stores_offsets);
-    // The consumers of a queue take turns, so each must get a batch.
-    const auto batches = consumer.batch > 1 ? consumer.batch * std::ssize(queue.consumers) : 1;
-    needed = std::max(
-        {needed, batches, consumer.ack_every,
-         board.has_tag_keys || shares_offset || board.params<BrokerParams>(link.server).ack_covers_earlier
-             ? second
-             : 1});
+    for (const LinkId input : part.input_links())
+      needed = std::max(needed, jobs_needed_for(board, board.links[index(input)]));
   }
   return within_length_limits(board, needed);
 }
@@ -57,6 +60,8 @@ std::uint32_t jobs_needed_at_once(const Variant& variant) {
 // Whether the variant's own traffic has that many jobs in the broker at once, fills a batch of each consumer,
 // and publishes two events of one entity at the same time.
 bool has_enough_jobs(const Board& board, std::uint64_t seed, std::uint32_t needed) {
+  // The peak counts delayed messages and those of other topics too, so it shows nothing about one queue.
+  if (board.has_services) return false;
   std::vector<PartId> unfilled;
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
     const Part& part = board.parts[at];
@@ -89,8 +94,9 @@ bool is_burst_of(const Board& board, const Part& part, std::uint32_t jobs) {
   if (!is_shared && part.minimum && part.amount < 0 &&
       (part.opening - *part.minimum) / -part.amount != std::int64_t{jobs} - 1)
     return false;
-  return users == nullptr ||
-         (part.jobs == jobs && part.entities <= 1 && users->arrivals.shape == Arrivals::Shape::at_once);
+  return users == nullptr || part.follows != kNoPart ||
+         (part.jobs == jobs * std::max<std::size_t>(part.cases.size(), 1) && part.entities <= 1 &&
+          users->arrivals.shape == Arrivals::Shape::at_once);
 }
 
 }  // namespace

@@ -45,7 +45,33 @@ void add_seed(JudgedRun& entry, const RunReport& report, std::uint64_t seed) {
   for (std::size_t at = 0; at < report.faults.size(); ++at) whole.faults[at] += report.faults[at];
 }
 
+void keep_worst(std::vector<MeasureResult>& worst, const std::vector<MeasureResult>& more) {
+  for (const MeasureResult& each : more) {
+    const auto known = std::ranges::find(worst, each.measure, &MeasureResult::measure);
+    if (known == worst.end()) {
+      worst.push_back(each);
+    } else {
+      known->value = std::max(known->value, each.value);
+    }
+  }
+}
+
 }  // namespace
+
+std::vector<MeasureResult> harmed_effects_in(const Board& board, const RunReport& report) {
+  std::vector<MeasureResult> harmed;
+  for (const std::string sum : {"duplicates", "lost_writes"}) {
+    if (value_of(report, sum).value_or(0) == 0) continue;
+    const std::vector<std::string_view> effects = effect_names(board);
+    for (const std::string_view effect : effects) {
+      const std::string name = sum + " of " + std::string(effect);
+      // Only a board with several effects has a measure for each.
+      const std::optional<std::int64_t> value = value_of(report, effects.size() == 1 ? sum : name);
+      if (value > 0) harmed.push_back({find_measure_kind(name), value});
+    }
+  }
+  return harmed;
+}
 
 JudgedRun judge_runs(const Variant& variant, std::uint64_t first_seed, std::uint64_t seeds,
                      const std::function<RunReport(std::uint64_t seed)>& run) {
@@ -61,11 +87,13 @@ JudgedRun judge_runs(const Variant& variant, std::uint64_t first_seed, std::uint
       exceeded = doubts_about_exceeded_limits(variant, report.seed);
   };
   watch_limits(judged.report);
+  judged.harmed_effects = harmed_effects_in(variant.board, judged.report);
   for (std::uint64_t more = 1; more < seeds && !judged.report.interrupted; ++more) {
     const RunReport report = run(first_seed + more);
     judged.report.interrupted = report.interrupted;
     add_seed(judged, report, first_seed + more);
     watch_limits(report);
+    keep_worst(judged.harmed_effects, harmed_effects_in(variant.board, report));
     if (duplicates) continue;
     duplicates = doubt_about_uncovered_duplicates(variant, report);
     if (duplicates) duplicates->insert(0, "with seed " + std::to_string(first_seed + more) + ", ");

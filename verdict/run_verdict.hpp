@@ -27,7 +27,12 @@ struct JudgedRun : VariantHead {
   std::uint64_t seeds = 1;
   std::vector<GoalSpread> spreads;  // one for each goal; empty with one seed
   std::optional<RunReport> repeat;  // the first run once more, if the caller checks determinism
+  std::vector<MeasureResult>
+      harmed_effects{};  // see harmed_effects_in(); each has its worst value of all seeds
 };
+
+// The duplicates and the lost writes of each effect that has some, such as "duplicates of charge".
+std::vector<MeasureResult> harmed_effects_in(const Board& board, const RunReport& report);
 
 // Judges the reports that `run` returns for consecutive seeds. Stops at a report that was interrupted.
 JudgedRun judge_runs(const Variant& variant, std::uint64_t first_seed, std::uint64_t seeds,

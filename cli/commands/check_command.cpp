@@ -15,6 +15,7 @@
 #include "report/json/problems_json.hpp"
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
+#include "sim/job_end.hpp"
 
 namespace ackboard {
 namespace {
@@ -32,6 +33,56 @@ void note_blind_spots(Scenario& scenario) {
   }
   for (const std::string& doubt : doubts)
     scenario.notes.push_back({{}, "", "A result will be inconclusive: " + doubt + ".", ""});
+}
+
+struct CaseEnding {
+  std::string producer, job_case;  // the case is empty if the producer has none
+  std::vector<std::string> effects;
+  friend bool operator==(const CaseEnding&, const CaseEnding&) = default;
+};
+
+// How a job of each producer and case ends without faults. Only a board of services has these.
+std::vector<CaseEnding> endings_of(const Board& board) {
+  std::vector<CaseEnding> endings;
+  for (const Part& part : board.parts) {
+    if (!board.has_services || part.jobs == 0) continue;
+    for (std::size_t at = 0; at < std::max<std::size_t>(part.cases.size(), 1); ++at) {
+      const EndRules& rules = board.groups[index(part.group)].end_rules[part.first_rules + at];
+      endings.push_back({part.drafted, rules.job_case, end_of_case_names(board, rules)});
+    }
+  }
+  return endings;
+}
+
+// A case has its producer before it only if another producer has that case too.
+std::string endings_text(const std::vector<CaseEnding>& endings) {
+  std::string text;
+  for (const CaseEnding& ending : endings) {
+    std::string name = ending.job_case.empty() ? ending.producer : ending.job_case, effects;
+    if (!ending.job_case.empty() && std::ranges::count(endings, name, &CaseEnding::job_case) > 1)
+      name += " of " + ending.producer;
+    for (const std::string& effect : ending.effects) effects += (effects.empty() ? "" : ", ") + effect;
+    text += "  " + printable(name) + ": " + (effects.empty() ? "no effect" : effects) + '\n';
+  }
+  return text;
+}
+
+// Variants that end alike share one list.
+std::string endings_text(const Scenario& scenario) {
+  std::vector<std::pair<std::string, std::vector<std::string>>> lists;
+  for (const Variant& variant : scenario.variants) {
+    const std::string text = endings_text(endings_of(variant.board));
+    const auto same = std::ranges::find(lists, text, [](const auto& each) { return each.first; });
+    (same != lists.end() ? *same : lists.emplace_back(text, std::vector<std::string>()))
+        .second.push_back(printable(variant.name));
+  }
+  std::string text;
+  for (const auto& [endings, variants] : lists) {
+    if (endings.empty()) continue;
+    text += "Without faults, the jobs" + (lists.size() > 1 ? " of " + listed(variants) : "") +
+            " end with:\n" + endings;
+  }
+  return text;
 }
 
 void write_text(const ScenarioFile& file, bool is_settings, Console& console) {
@@ -63,6 +114,7 @@ void write_text(const ScenarioFile& file, bool is_settings, Console& console) {
   console.out << ".\n";
   if (std::any_of(file.scenario->variants.begin(), file.scenario->variants.end(), has_open_values))
     console.out << "It has values that are \"open\", so its results are inconclusive.\n";
+  console.out << endings_text(*file.scenario);
   if (file.scenario->notes.empty()) return;
   console.out.flush();
   console.error << notes_text(file.name, file.scenario->notes, console.error_style);
@@ -75,6 +127,14 @@ Json file_json(const ScenarioFile& file) {
   json["scenario"] = file.scenario->name;
   Json& names = json["variants"] = Json::array();
   for (const Variant& variant : file.scenario->variants) names.push_back(variant.name);
+  for (const Variant& variant : file.scenario->variants) {
+    for (const CaseEnding& ending : endings_of(variant.board)) {
+      json["ends"].push_back({{"variant", variant.name},
+                              {"producer", ending.producer},
+                              {"case", ending.job_case.empty() ? Json() : Json(ending.job_case)},
+                              {"effects", ending.effects}});
+    }
+  }
   if (const std::string line = hosted_provider_line(*file.scenario); !line.empty())
     json["simplification"] = line;
   json["notes"] = notes_json(file.scenario->notes);

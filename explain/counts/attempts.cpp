@@ -45,8 +45,8 @@ bool reports_write(What what) {
 
 Attempts::Attempts(const Board& board) : board_(&board), totals_(board) {
   auto rows = std::make_shared<std::vector<std::vector<BoardStep>>>();
-  for (const Part& part : board.parts)
-    std::erase_if(rows->emplace_back(part.steps),
+  for (const BoardHandler& handler : board.handlers)
+    std::erase_if(rows->emplace_back(handler.steps),
                   [](const BoardStep& step) { return step.role == StepRole::tests; });
   rows_ = std::move(rows);
 }
@@ -58,18 +58,26 @@ const Held* Attempts::attempt(AttemptKey key) const {
 }
 
 bool Attempts::has_ahead(const Held& attempt, bool charge) const {
-  const std::vector<BoardStep>& steps = steps_of(attempt.part);
+  const std::vector<BoardStep>& steps = steps_of(attempt);
   return std::any_of(steps.begin() + (attempt.done + 1), steps.end(), [&](const BoardStep& step) {
     return has_effect(step.role) && !step.undoes && (step.effect == money_of(*board_)) == charge;
   });
 }
 
-const std::vector<BoardStep>& Attempts::steps_of(PartId worker) const { return (*rows_)[index(worker)]; }
+const std::vector<BoardStep>& Attempts::steps_of(PartId worker) const {
+  static const std::vector<BoardStep> kNoSteps;
+  const Part& part = board_->parts[index(worker)];
+  return part.handlers > 0 ? (*rows_)[part.first_handler] : kNoSteps;
+}
+
+const std::vector<BoardStep>& Attempts::steps_of(const Held& attempt) const {
+  return (*rows_)[index(board_->id_of(*attempt.handler))];
+}
 
 int Attempts::standing(const Held& attempt) const {
   const int next = attempt.done + 1;
   if (std::cmp_greater_equal(next, attempt.end) || attempt.is_known || attempt.failed) return attempt.done;
-  const StepRole role = steps_of(attempt.part)[static_cast<std::size_t>(next)].role;
+  const StepRole role = steps_of(attempt)[static_cast<std::size_t>(next)].role;
   const bool is_long = has_effect(role) || role == StepRole::publishes || attempt.waits;
   return is_long || attempt.done < 0 ? next : attempt.done;
 }
@@ -78,7 +86,11 @@ void Attempts::read(const Entry& entry) {
   if (entry.job == kNoJob) return;
   totals_.read(entry);
   const bool is_waived = std::exchange(follows_waiver_, entry.what == What::waived);
-  if (entry.what == What::received) return held.push_back({entry.job, attempt_key(entry), entry.part});
+  if (entry.what == What::received)
+    return held.push_back({.job = entry.job,
+                           .key = attempt_key(entry),
+                           .part = entry.part,
+                           .handler = board_->handler_at(entry)});
   const auto found = std::find_if(held.begin(), held.end(),
                                   [&](const Held& each) { return each.key == attempt_key(entry); });
   if (found == held.end() || is_waived) return;
@@ -105,8 +117,7 @@ void Attempts::start(std::vector<Held>::iterator attempt) {
   };
   while (!attempt->runs && std::any_of(held.begin(), held.end(), has_that_seat)) ++attempt->seat;
   attempt->runs = true;
-  const Part& worker = board_->parts[index(attempt->part)];
-  attempt->end = static_cast<std::size_t>(row_of_step(worker, worker.handler_steps));
+  attempt->end = static_cast<std::size_t>(row_of_step(*attempt->handler, attempt->handler->handler_steps));
   std::rotate(attempt, attempt + 1, held.end());
 }
 
@@ -119,9 +130,9 @@ void Attempts::read_step(Held& attempt, const Entry& entry) {
     if (*role == StepRole::closes) attempt.opened = -1;
     if (*role == StepRole::reads) attempt.read = totals_.value(entry.job, entry.detail);
   } else if (what == What::step_skipped) {
-    attempt.done = row_of_step(board_->parts[index(attempt.part)], guarded_place(entry.detail));
+    attempt.done = row_of_step(*attempt.handler, guarded_place(entry.detail));
   } else if (what == What::giving_up) {
-    attempt.done = static_cast<int>(std::exchange(attempt.end, steps_of(attempt.part).size())) - 1;
+    attempt.done = static_cast<int>(std::exchange(attempt.end, steps_of(attempt).size())) - 1;
     attempt.failed = false;
   } else if (what == What::lease_ended) {
     attempt.is_late = true;
@@ -149,7 +160,7 @@ void Attempts::read_write(Held& attempt, const Entry& entry) {
 
 // Marks the next step of that role as done, and with it the steps that were skipped before it.
 void Attempts::advance(Held& attempt, StepRole role, std::optional<std::uint8_t> effect) const {
-  const std::vector<BoardStep>& steps = steps_of(attempt.part);
+  const std::vector<BoardStep>& steps = steps_of(attempt);
   for (int at = attempt.done + 1; std::cmp_less(at, attempt.end); ++at) {
     const BoardStep& step = steps[static_cast<std::size_t>(at)];
     if (step.role != role || (effect && step.effect != *effect)) continue;
@@ -162,14 +173,14 @@ void Attempts::advance(Held& attempt, StepRole role, std::optional<std::uint8_t>
 void Attempts::find_known(Held& attempt) const {
   attempt.is_known = true;
   attempt.waits = false;
-  const std::vector<BoardStep>& steps = steps_of(attempt.part);
+  const std::vector<BoardStep>& steps = steps_of(attempt);
   const auto found = std::find_if(steps.begin() + (attempt.done + 1), steps.end(),
                                   [](const BoardStep& step) { return deduplicates(step.role); });
   if (found != steps.end()) attempt.done = static_cast<int>(found - steps.begin());
 }
 
-int row_of_step(const Part& worker, std::size_t place) {
-  const auto before = std::span(worker.steps).first(place);
+int row_of_step(const BoardHandler& handler, std::size_t place) {
+  const auto before = std::span(handler.steps).first(place);
   return static_cast<int>(std::count_if(before.begin(), before.end(),
                                         [](const BoardStep& step) { return step.role != StepRole::tests; }));
 }

@@ -24,8 +24,9 @@ struct Held {
   bool is_known = false;  // it found its key, so it skips to the end
   bool asks = false;      // it waits for the response to a call
   bool failed = false;
-  bool is_late = false;                // its lease has ended, so another worker may get the message
-  std::size_t end = 0;                 // one past the last step that it can reach; giving up extends this
+  bool is_late = false;  // its lease has ended, so another worker may get the message
+  std::size_t end = 0;   // one past the last step that it can reach; giving up extends this
+  const BoardHandler* handler = nullptr;
   std::optional<std::int64_t> read{};  // the total that it has read
 };
 
@@ -42,7 +43,9 @@ class Attempts {
   [[nodiscard]] bool has_ahead(const Held& attempt, bool charge) const;
   // The step that takes the attempt's time now, or else the last one that it has done.
   [[nodiscard]] int standing(const Held& attempt) const;
-  // The worker's handler and compensation, without their conditions.
+  // The steps of the attempt's handler and its compensation, without their conditions.
+  [[nodiscard]] const std::vector<BoardStep>& steps_of(const Held& attempt) const;
+  // The same for the worker's first handler, which is the only one in a level. Empty for other parts.
   [[nodiscard]] const std::vector<BoardStep>& steps_of(PartId worker) const;
 
   std::vector<Held> held;  // in the order of arrival; a delivery moves to the end when its handler starts
@@ -55,13 +58,15 @@ class Attempts {
   void find_known(Held& attempt) const;
 
   const Board* board_;
-  std::shared_ptr<const std::vector<std::vector<BoardStep>>> rows_;  // by part; views copy this class often
+  std::shared_ptr<const std::vector<std::vector<BoardStep>>>
+      rows_;  // by handler; views copy this class often
   TotalReplay totals_;
   bool follows_waiver_ = false;
 };
 
-// Converts a place in Part::steps to an index into Attempts::steps_of(). A condition gets that of its step.
-int row_of_step(const Part& worker, std::size_t place);
+// Converts a place in BoardHandler::steps to an index into Attempts::steps_of(). A condition gets that of its
+// step.
+int row_of_step(const BoardHandler& handler, std::size_t place);
 // Whether the step reads or writes a deduplication key in the worker's own table or cache.
 constexpr bool deduplicates(StepRole role) { return has_key(role) && !has_effect(role); }
 // Whether the event ends a handler early because a deduplication table or a cache has the key.

@@ -7,9 +7,9 @@
 namespace ackboard {
 namespace {
 
-const BoardStep* step_in_role(const Part& worker, std::initializer_list<StepRole> roles) {
+const BoardStep* step_in_role(const BoardHandler& handler, std::initializer_list<StepRole> roles) {
   for (const StepRole role : roles) {
-    for (const BoardStep& step : worker.handler()) {
+    for (const BoardStep& step : handler.handler()) {
       if (step.role == role) return &step;
     }
   }
@@ -17,8 +17,8 @@ const BoardStep* step_in_role(const Part& worker, std::initializer_list<StepRole
 }
 
 // The step that is meant to stop duplicates.
-const BoardStep* guard_of(const Part& worker) {
-  return step_in_role(worker, {StepRole::records, StepRole::custom, StepRole::looks_up});
+const BoardStep* guard_of(const BoardHandler& handler) {
+  return step_in_role(handler, {StepRole::records, StepRole::custom, StepRole::looks_up});
 }
 
 const BoardStep* step_behind_write(const JobTracks& tracks, const Cause& cause) {
@@ -27,10 +27,10 @@ const BoardStep* step_behind_write(const JobTracks& tracks, const Cause& cause) 
   while (id != kNoEntry && !is_write_event(chronicle[id].what)) id = chronicle[id].cause;
   const BoardStep* const write = tracks.step_of(id);
   if (write == nullptr || write->undoes) return write;
-  const Part& worker = chronicle.part_of((*tracks.delivery_of(id))[What::attempt_started]);
-  const BoardStep* guard = guard_of(worker);
+  const BoardHandler& handler = handler_of(chronicle, *tracks.delivery_of(id));
+  const BoardStep* guard = guard_of(handler);
   if (cause.harm.kind == StoryHarm::Kind::overwrite)
-    guard = write->adds_to_read ? step_in_role(worker, {StepRole::reads}) : nullptr;
+    guard = write->adds_to_read ? step_in_role(handler, {StepRole::reads}) : nullptr;
   const bool lacks_key = write->role == StepRole::calls && write->key != KeyOf::business_id &&
                          find_param_value(chronicle.part_of(id), "idempotency_keys") != Value{false};
   return guard == nullptr || lacks_key ? write : guard;
@@ -48,7 +48,7 @@ const BoardStep* step_behind_end(const JobTracks& tracks, const StoryHarm& harm)
     if (what == What::undone) return tracks.step_of(id);
     if (what == What::suppressed && delivery->has(What::status_unmatched))
       return tracks.step_of((*delivery)[What::status_unmatched]);
-    if (what == What::suppressed) return guard_of(chronicle.part_of(id));
+    if (what == What::suppressed) return guard_of(handler_of(chronicle, *delivery));
     const EntryId stopped = std::max((*delivery)[What::attempt_stopped], (*delivery)[What::failed]);
     if (what == What::acknowledged && stopped > id) return tracks.step_of(id);
   }
@@ -63,10 +63,9 @@ std::optional<StepSource> blamed_step(const Chronicle& chronicle, const Cause& c
   const JobTracks tracks(chronicle);
   const BoardStep* const blamed = cause.harm.kind == Kind::end_state ? step_behind_end(tracks, cause.harm)
                                                                      : step_behind_write(tracks, cause);
-  for (const Part& part : chronicle.board().parts) {
-    for (std::size_t at = 0; at < part.steps.size(); ++at) {
-      if (&part.steps[at] == blamed)
-        return StepSource{part.drafted, at < part.handler_steps ? "handler" : "on_giving_up", blamed->stated};
+  for (const BoardHandler& handler : chronicle.board().handlers) {
+    for (const BoardStep& step : handler.steps) {
+      if (&step == blamed) return source_of_step(chronicle.board(), handler, step);
     }
   }
   return std::nullopt;

@@ -11,10 +11,8 @@ namespace {
 
 // Whether workers write anything down themselves, so that a charge can be missing there.
 bool keeps_books(const Board& board) {
-  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
-    return std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
-      return step.kind->role == StepRole::applies || step.kind->role == StepRole::records;
-    });
+  return std::ranges::any_of(board.all_steps(), [](const BoardStep& step) {
+    return step.role == StepRole::applies || step.role == StepRole::records;
   });
 }
 
@@ -114,13 +112,11 @@ class Bookkeeper {
 
   // One job can find the expired claim of another only if they claim their entity.
   [[nodiscard]] JobId claim_key(JobId job) const {
-    const auto claims_entity = [](const Part& part) {
-      return std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
-        return step.role == StepRole::custom && step.key == KeyOf::entity;
-      });
+    const auto claims_entity = [](const BoardStep& step) {
+      return step.role == StepRole::custom && step.key == KeyOf::entity;
     };
-    const bool is_by_entity = board_.users_of(job).entities > 0 &&
-                              std::any_of(board_.parts.begin(), board_.parts.end(), claims_entity);
+    const bool is_by_entity =
+        board_.users_of(job).entities > 0 && std::ranges::any_of(board_.all_steps(), claims_entity);
     return is_by_entity ? JobId{board_.jobs + entity_of(board_, job)} : job;
   }
 

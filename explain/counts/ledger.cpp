@@ -137,9 +137,9 @@ void Ledger::forget_erased() {
 }
 
 std::uint8_t money_of(const Board& board) {
-  for (const Part& part : board.parts) {
-    for (std::size_t at = 0; at < part.effects.size(); ++at) {
-      if (part.effects[at].is_charge()) return static_cast<std::uint8_t>(at);
+  for (const JobGroup& group : board.groups) {
+    for (std::size_t at = 0; at < group.effects.size(); ++at) {
+      if (group.effects[at].is_charge()) return static_cast<std::uint8_t>(at);
     }
   }
   return 0;

@@ -95,7 +95,7 @@ class ProtectionFinder {
   }
 
   [[nodiscard]] const BoardStep& last_step(const Held& attempt) const {
-    return attempts_.steps_of(attempt.part)[static_cast<std::size_t>(attempt.done)];
+    return attempts_.steps_of(attempt)[static_cast<std::size_t>(attempt.done)];
   }
 
   [[nodiscard]] bool delivery_has(What what, const Entry& of) const {

@@ -37,7 +37,8 @@ RunSummary::Contradiction contradiction_in(const Board& board, const Customer& c
   for (const Taken& taken : customer.taken) {
     if (taken.ink != Writing::ink) continue;
     const Effect& effect = effects[taken.effect];
-    if (effect.is_status && effect.queue != effects[money].queue) return {job, effect.name, !is_charged};
+    if (effect.is_status && effect.subscriber != effects[money].subscriber)
+      return {job, effect.name, !is_charged};
     is_charged = is_charged || taken.effect == money;
   }
   return {};

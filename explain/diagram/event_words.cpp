@@ -49,9 +49,8 @@ std::string trouble_words(const Chronicle& chronicle, EntryId id, JobId own) {
     draft.say(chronicle[entry.cause].what == What::sent ? later("the <ack timeout> expired")
                                                         : later("the heartbeats stopped"));
   } else if (entry.what == What::redriven) {
-    draft.say(
-        phrase_at(chronicle.board(), entry.part, later("it was moved out of the dead-letter queue {1}")),
-        {StoryPiece{}});
+    draft.say(phrase_at(chronicle.board(), entry, later("it was moved out of the dead-letter queue {1}")),
+              {StoryPiece{}});
   } else if (event_kind(entry.what).trouble.empty()) {
     say_crash_or_loss(draft, chronicle, id, own);
   } else {
@@ -60,18 +59,26 @@ std::string trouble_words(const Chronicle& chronicle, EntryId id, JobId own) {
   return draft.outline();
 }
 
+const BoardHandler* EventWords::acting_handler(const KeyEvent& event, const EventRoute& route) const {
+  const BoardHandler* const handler = chronicle_.handler_at(event.entry);
+  return handler != nullptr && handler->part == route.from.part ? handler : nullptr;
+}
+
 std::string EventWords::of(const KeyEvent& event, const EventRoute& route) const {
   const Entry& entry = chronicle_[event.entry];
-  const Subject subject{event.entry, entry, lanes_.name_of(route.from),
-                        entry.job == kNoJob ? std::string() : job_text(entry.job)};
+  const Subject subject{event.entry, entry,
+                        with_handler(lanes_.name_of(route.from), acting_handler(event, route)),
+                        entry.job == kNoJob ? std::string() : job_text(entry.job),
+                        entry.job == kNoJob ? std::string() : message_text(chronicle_.board(), entry)};
   if (is_write_event(entry.what)) return of_write(subject, event.next_writes);
   std::string clause = of_message(subject);
   if (clause.empty()) clause = of_guard(subject);
   if (clause.empty()) clause = of_trouble(subject);
   if (clause.empty()) {
-    clause =
-        subject.actor + " " + say(phrase_at(chronicle_.board(), entry.part, event_kind(entry.what).sentence));
-    if (names_jobs_ && entry.job != kNoJob) clause = say("{1} ({2})", {clause, subject.job});
+    clause = subject.actor + " " + say(phrase_at(chronicle_.board(), entry, event_kind(entry.what).sentence));
+    const bool lacks_topic = subject.message != subject.job && acting_handler(event, route) == nullptr;
+    if ((names_jobs_ || lacks_topic) && entry.job != kNoJob)
+      clause = say("{1} ({2})", {clause, subject.message});
   }
   if (event.times == 1) return clause;
   if (chronicle_.goes_on()) return say("{1}, again and again", {clause});
@@ -91,7 +98,7 @@ std::uint32_t EventWords::version_at(EntryId id) const {
 }
 
 std::string EventWords::of_write(const Subject& subject, const std::vector<EntryId>& next) const {
-  const auto& [id, entry, actor, job] = subject;
+  const auto& [id, entry, actor, job, message] = subject;
   const Board& board = chronicle_.board();
   const Effect& effect = board.effects_of(entry.job)[entry.detail];
   const bool is_undo = tracks_.is_undo(id);
@@ -130,7 +137,7 @@ std::string EventWords::of_write(const Subject& subject, const std::vector<Entry
 
 // A total has an amount, and the value of an entity has a version. Empty for other effects.
 std::string EventWords::of_shared_write(const Subject& subject, const Effect& effect) const {
-  const auto& [id, entry, actor, job] = subject;
+  const auto& [id, entry, actor, job, message] = subject;
   const EntryId verdict = verdict_on_write(chronicle_, id);
   if (const std::uint32_t version = version_at(id); version != 0) {
     return for_job(subject, say(chronicle_[verdict].what == What::overwrote
@@ -150,17 +157,24 @@ std::string EventWords::of_shared_write(const Subject& subject, const Effect& ef
 std::string EventWords::of_delivery(const Subject& subject) const {
   const DeliveryTrack& delivery = *tracks_.delivery_of(subject.id);
   const std::string to = lanes_.name_of({consumer_of(chronicle_, delivery), &delivery});
-  const char* const words = delivery.number > 1 ? later("{1} redelivered {2} to {3}")
+  const char* const words = is_request_route(chronicle_.board(), subject.entry.route)
+                                ? (delivery.number > 1 ? later("{1} retried the request of {2} to {3}")
+                                                       : later("{1} sent the request of {2} to {3}"))
+                            : delivery.number > 1 ? later("{1} redelivered {2} to {3}")
                             : tracks_.copy_of(delivery) > 1
                                 ? later("{1} delivered another copy of {2} to {3}")
                                 : later("{1} delivered {2} to {3}");
-  return say(words, {subject.actor, subject.job, to});
+  return say(words,
+             {subject.actor,
+              is_request_route(chronicle_.board(), subject.entry.route) ? subject.job : subject.message, to});
 }
 
 // The events of a message on its way. Empty for other events.
 std::string EventWords::of_message(const Subject& subject) const {
-  const auto& [id, entry, actor, job] = subject;
-  const bool is_webhook = is_webhook_part(chronicle_.board(), entry.part);
+  const EntryId id = subject.id;
+  const Entry& entry = subject.entry;
+  const std::string &actor = subject.actor, &job = subject.message;
+  const bool is_webhook = is_webhook_entry(chronicle_.board(), entry);
   const DeliveryTrack* const delivery = tracks_.delivery_of(id);
   switch (entry.what) {
     case What::sent:
@@ -169,13 +183,19 @@ std::string EventWords::of_message(const Subject& subject) const {
       return say(
           tracks_.is_published_again(id) ? later("{1} published {2} again") : later("{1} published {2}"),
           {actor, job});
+    case What::delay_ended:
+      return say("the delay of {1} ended", {job});
+    case What::put_in_outbox: {
+      const std::string topic = topic_words(chronicle_.board(), RouteId{entry.detail});
+      return topic.empty() ? topic : for_job(subject, actor + " " + say("wrote {1} to its outbox", {topic}));
+    }
     case What::selected:
       return say("{1} found {2} unfinished and published it", {actor, job});
     case What::asked_again:
       return say("the client sent {1} again", {job});
     case What::acknowledged:
-      return is_webhook ? say("{1} returned 2xx for {2}", {actor, job})
-                        : say("{1} sent the <ack> of {2}", {actor, job});
+      return is_webhook ? say("{1} returned 2xx for {2}", {actor, subject.job})
+                        : say("{1} sent the <ack> of {2}", {actor, subject.job});
     case What::marked:
       return say("{1} held back the <ack> of {2} until the end of its batch", {actor, job});
     case What::lease_ended:
@@ -188,7 +208,8 @@ std::string EventWords::of_message(const Subject& subject) const {
     case What::send_failed:
       return for_job(subject, actor + " " + say(send_failure_words(entry)));
     case What::settled_nothing:
-      return say("the <ack> of {1} had no effect", {job});
+      return say_in(is_webhook ? webhook_terms() : chronicle_.terms(), "the <ack> of {1} had no effect",
+                    {job});
     case What::dead_lettered:
     case What::dropped:
       return say(is_webhook                    ? later("{1} gave up on {2}")
@@ -212,7 +233,7 @@ std::string EventWords::of_message(const Subject& subject) const {
 
 // The events of records, claims, reads and conditions. Empty for other events.
 std::string EventWords::of_guard(const Subject& subject) const {
-  const auto& [id, entry, actor, job] = subject;
+  const auto& [id, entry, actor, job, message] = subject;
   if (entry.what == claim_events().expired) return expired_claim_words(chronicle_, id);
   if (entry.what == claim_events().claimed) return say("{1} claimed the key of {2}", {actor, job});
   if (entry.what == claim_events().busy) return say("{1} found the key of {2} still claimed", {actor, job});
@@ -256,16 +277,17 @@ std::string EventWords::of_guard(const Subject& subject) const {
 
 // The events that EventKind names as a trouble, and lost messages. Empty for other events.
 std::string EventWords::of_trouble(const Subject& subject) const {
-  const auto& [id, entry, actor, job] = subject;
+  const auto& [id, entry, actor, job, message] = subject;
   const Part& part = chronicle_.part_of(id);
   const BoardStep* const step = tracks_.step_of(id);
   if (entry.what == What::failed) return say("{1} failed on {2}", {actor, job});
   if (entry.what == What::crashed) {
     const JobId handled = chronicle_[entry.cause].job;
+    const BoardHandler* const handler = chronicle_.handler_at(id);
     if (const std::size_t next = step_after_crash(entry);
-        handled != kNoJob && next < part.handler_steps && part.steps[next].role != StepRole::tests)
+        handler != nullptr && next < handler->handler_steps && handler->steps[next].role != StepRole::tests)
       return say("{1} crashed before {2} of {3}",
-                 {actor, step_name_of(chronicle_.board(), handled, part.steps[next]), job_text(handled)});
+                 {actor, step_name_of(chronicle_.board(), handled, handler->steps[next]), job_text(handled)});
     const bool names_job = handled != kNoJob && part.role == Role::consumer;
     return names_job ? say("{1} crashed while handling {2}", {actor, job_text(handled)})
                      : say("{1} crashed", {actor});
@@ -285,7 +307,8 @@ std::string EventWords::of_trouble(const Subject& subject) const {
   if (event_kind(entry.what).trouble.empty())
     return is_loss ? trouble_words(chronicle_, id, kNoJob) : std::string();
   std::string clause = trouble_words(chronicle_, id, kNoJob);
-  if (clause.starts_with(part.name + " ")) clause.replace(0, part.name.size(), actor);
+  if (const std::string name = chronicle_.actor_of(id); clause.starts_with(name + " "))
+    clause.replace(0, name.size(), actor);
   return for_job(subject, clause);
 }
 

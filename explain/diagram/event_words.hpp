@@ -18,11 +18,15 @@ class EventWords {
 
   [[nodiscard]] std::string of(const KeyEvent& event, const EventRoute& route) const;
 
+  // The handler that acts in the event. Null if the event comes from another part.
+  [[nodiscard]] const BoardHandler* acting_handler(const KeyEvent& event, const EventRoute& route) const;
+
  private:
   struct Subject {
     EntryId id;
     const Entry& entry;
     std::string actor, job;
+    std::string message;  // the job, with the topic if it has one
   };
 
   [[nodiscard]] std::string say(std::string_view english,

@@ -85,7 +85,7 @@ class Headline {
   // Whether no handler ever started on the job, and this crash on another job cost it a delivery.
   [[nodiscard]] bool was_prefetched_at(EntryId crash) const {
     const Entry& entry = chronicle_[crash];
-    if (entry.what != What::crashed || is_webhook_part(chronicle_.board(), entry.part)) return false;
+    if (entry.what != What::crashed || is_webhook_entry(chronicle_.board(), entry)) return false;
     const DeliveryTrack* const running = tracks_.delivery_of(entry.cause);
     if (running == nullptr || !running->has(What::attempt_stopped) || running->has(What::acknowledged))
       return false;
@@ -104,7 +104,7 @@ class Headline {
     const EntryId id = events_.trigger.entry;
     const Entry& entry = chronicle_[id];
     if (id == kNoEntry) return {};
-    const std::string& part = chronicle_.part_of(id).name;
+    const std::string part = chronicle_.actor_of(id);
     if (entry.what == claim_events().expired) return expired_claim_words(chronicle_, id);
     const std::span<const EntryId> own = chronicle_.entries_of(track_.job);
     if (entry.what == What::crashed && cause_.harm.kind != StoryHarm::Kind::other && !own.empty() &&
@@ -152,18 +152,18 @@ class Headline {
     if (is_any_event(chronicle_[trigger].what, {What::selected, What::asked_again, claim_events().expired}))
       return;
     const bool is_duplicate = cause_.harm.kind == StoryHarm::Kind::duplicate;
-    const auto queue_of = [this](const DeliveryTrack* each) {
-      return tracks_.of(each->job).message(each->message).queue;
+    const auto subscriber_of = [this](const DeliveryTrack* each) {
+      return tracks_.of(each->job).message(each->message).subscriber;
     };
     if (own == rival) {
       if (is_duplicate && !trigger_.empty()) repeat_ = say("the call was retried after {1}", {trigger_});
     } else if (own->message == rival->message || (!is_duplicate && own->number > 1)) {
       repeat_ =
           trigger_.empty() ? say("it was redelivered") : say("it was redelivered after {1}", {trigger_});
-    } else if (is_duplicate && queue_of(own) == queue_of(rival)) {
+    } else if (is_duplicate && subscriber_of(own) == subscriber_of(rival)) {
       repeat_ = trigger_.empty() ? say("it was published again")
                                  : say("it was published again after {1}", {trigger_});
-    } else if (is_duplicate && trigger_.empty()) {
+    } else if (is_duplicate && (trigger_.empty() || chronicle_.board().has_services)) {
       repeat_ =
           say("{1} and {2} both handled it", {handler_of(cause_.harm.rival), handler_of(cause_.decided)});
     }
@@ -206,19 +206,30 @@ class Headline {
                                                 : later("the effect of {1} was applied {2}"),
                   {job_, times});
     }
+    // The reader must learn which handler to look at.
+    const std::string handler = handler_of(cause_.decided);
+    if (chronicle_.board().has_services && !reason_.contains(handler) &&
+        handler_of(cause_.harm.rival) == handler)
+      harm_ = say("{1} by {2}", {harm_, handler});
   }
 
   [[nodiscard]] std::string effects(const EffectSet& set) const {
     return effect_list(chronicle_.board(), track_.job, set);
   }
 
-  [[nodiscard]] const std::string& handler_of(EntryId id) const {
-    return chronicle_.board().parts[index(consumer_of(chronicle_, *tracks_.delivery_of(id)))].drafted;
+  [[nodiscard]] std::string handler_of(EntryId id) const {
+    return drafted_handler_words(chronicle_.board(),
+                                 ackboard::handler_of(chronicle_, *tracks_.delivery_of(id)));
   }
 
   // "job 4 has `order` but no `charge`".
   [[nodiscard]] std::string lack_words(const EffectSet& missing) const {
     const EffectSet& standing = track_.standing.effects();
+    constexpr std::size_t kMostNamed = 3;
+    if (chronicle_.board().has_services && missing.count() > kMostNamed)
+      return say("{1} lacks {2} effects", {job_, cardinal_words(static_cast<std::int64_t>(missing.count()))});
+    if (chronicle_.board().has_services && missing.any())
+      return say("{1} lacks {2}", {job_, effects(missing)});
     if (standing.any() && missing.any())
       return say("{1} has {2} but lacks {3}", {job_, effects(standing), effects(missing)});
     const std::vector<Effect>& due = chronicle_.board().effects_of(track_.job);
@@ -275,7 +286,9 @@ class Headline {
   // Empty unless the condition skipped a missing effect, or a publish that would have led to one.
   [[nodiscard]] std::string skip_words(EntryId skipped) const {
     const BoardStep* const step = tracks_.step_of(skipped);
-    if (step == nullptr || chronicle_[skipped].job != track_.job || events_.missing.none()) return {};
+    if (step == nullptr || chronicle_[skipped].job != track_.job || events_.missing.none() ||
+        tests_case(*chronicle_.handler_at(skipped), chronicle_[skipped]))
+      return {};
     const bool is_missing = has_effect(step->role) && !step->undoes && events_.missing[step->effect];
     if (!is_missing && step->role != StepRole::publishes) return {};
     return say("{1} and skipped {2}",
@@ -296,7 +309,7 @@ class Headline {
       later_ones[chronicle_[id].detail] = true;
       last = id;
     }
-    const std::string& undoer = handler_of(events_.undo);
+    const std::string undoer = handler_of(events_.undo);
     harm_ = undone.is_charge() ? say("{1} was refunded by {2}", {job_, undoer})
                                : say("{1} had its `{2}` undone by {3}", {job_, undone.name, undoer});
     reason_.clear();
@@ -324,10 +337,11 @@ class Headline {
                  : say("the retry was skipped because its key was already recorded");
     }
     if (entry.what != What::acknowledged && entry.what != What::marked) return {};
-    if (entry.job != track_.job) return say("the <ack> of {1} covered it too", {job_text(entry.job)});
+    if (entry.job != track_.job)
+      return say("the <ack> of {1} covered it too", {message_text(chronicle_.board(), entry)});
     if (was_handled_fully(*delivery)) return {};
     const bool had_failed = delivery->has(What::failed) && (*delivery)[What::failed] < id;
-    if (is_webhook_part(chronicle_.board(), entry.part))
+    if (is_webhook_entry(chronicle_.board(), entry))
       return had_failed ? say("the handler returned 2xx anyway")
                         : say("the handler had returned 2xx before the work was done");
     return had_failed ? say("it was acknowledged anyway")
@@ -340,9 +354,9 @@ class Headline {
     const What why = chronicle_[entry.cause].what;
     if (why == What::overflowed) return say("the queue was full");
     if (why == What::expired) return say("it had waited too long");
-    return say(is_webhook_part(chronicle_.board(), entry.part) ? later("{1} gave up after {2}")
-               : entry.what == What::dropped                   ? later("{1} dropped it after {2}")
-                                                               : later("{1} dead-lettered it after {2}"),
+    return say(is_webhook_entry(chronicle_.board(), entry) ? later("{1} gave up after {2}")
+               : entry.what == What::dropped               ? later("{1} dropped it after {2}")
+                                                           : later("{1} dead-lettered it after {2}"),
                {broker, nth_try(chronicle_.terms(), std::max(entry.delivery, 1U))});
   }
 

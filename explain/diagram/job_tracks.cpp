@@ -35,10 +35,10 @@ const BoardStep* JobTracks::step_of(EntryId id) const {
   if (delivery == nullptr || !delivery->has(What::attempt_started) ||
       id < (*delivery)[What::attempt_started] || chronicle_.part_of(id).role == Role::broker)
     return nullptr;
-  const Part& consumer = chronicle_.part_of((*delivery)[What::attempt_started]);
+  const BoardHandler& handler = handler_of(chronicle_, *delivery);
   const auto first_with = [&](auto fits) -> const BoardStep* {
-    const auto found = std::find_if(consumer.steps.begin(), consumer.steps.end(), fits);
-    return found == consumer.steps.end() ? nullptr : &*found;
+    const auto found = std::find_if(handler.steps.begin(), handler.steps.end(), fits);
+    return found == handler.steps.end() ? nullptr : &*found;
   };
   // A write in a transaction is traced at the commit.
   if (is_write_event(entry.what)) {
@@ -50,7 +50,7 @@ const BoardStep* JobTracks::step_of(EntryId id) const {
   if (is_any_event(entry.what, {What::acknowledged, What::marked, What::acknowledgment_lost}))
     return first_with([](const BoardStep& step) { return step.role == StepRole::acknowledges; });
   if (entry.what == What::condition_met || entry.what == What::step_skipped)
-    return &consumer.steps[consumer.steps[condition_place(entry.detail)].condition.guards];
+    return &handler.steps[handler.steps[condition_place(entry.detail)].condition.guards];
   // These events follow the one that finished their step.
   EntryId before = entry.cause;
   if (is_any_event(entry.what, {What::answer_lost, What::error_answered})) {
@@ -58,8 +58,8 @@ const BoardStep* JobTracks::step_of(EntryId id) const {
     if (event_kind(chronicle_[before].what).ends_step) before = chronicle_[before].cause;
   }
   if (delivery_of(before) != delivery) return nullptr;
-  const std::size_t step = step_in_progress(chronicle_, before, consumer);
-  return step < consumer.steps.size() ? &consumer.steps[step] : nullptr;
+  const std::size_t step = step_in_progress(chronicle_, before, handler);
+  return step < handler.steps.size() ? &handler.steps[step] : nullptr;
 }
 
 }  // namespace ackboard

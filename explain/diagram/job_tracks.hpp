@@ -33,8 +33,8 @@ inline bool is_running_at(const DeliveryTrack& delivery, EntryId id) {
          (end == kNoEntry || end > id);
 }
 
-// The place in Part::steps of the step that a crash between two steps kept from running. SIZE_MAX for any
-// other event.
+// The place in BoardHandler::steps of the step that a crash between two steps kept from running. SIZE_MAX for
+// any other event.
 inline std::size_t step_after_crash(const Entry& entry) {
   const bool is_between_steps = entry.what == What::crashed && entry.detail != kCrashedByTime &&
                                 (entry.detail & kCrashedAfterEvent) == 0;
@@ -60,19 +60,20 @@ class JobTracks {
     return entry.delivery <= all.size() ? &all[entry.delivery - 1] : nullptr;
   }
 
-  // 1 for the first message of the job in its queue, 2 for the second, and so on.
+  // 1 for the first message of the job with its topic in its queue, 2 for the second, and so on.
   [[nodiscard]] std::size_t copy_of(const DeliveryTrack& delivery) const {
     const JobTrack& track = of(delivery.job);
     const MessageTrack& own = track.message(delivery.message);
     return static_cast<std::size_t>(std::count_if(
-        track.messages.data(), &own + 1, [&](const MessageTrack& each) { return each.queue == own.queue; }));
+        track.messages.data(), &own + 1,
+        [&](const MessageTrack& each) { return each.queue == own.queue && each.route == own.route; }));
   }
 
   [[nodiscard]] bool is_repeat(const DeliveryTrack& delivery) const {
     return delivery.number > 1 || copy_of(delivery) > 1;
   }
 
-  // Whether the job was published to the same broker before this `published`.
+  // Whether the job was published on the same route before this `published`.
   [[nodiscard]] bool is_published_again(EntryId published) const;
 
   [[nodiscard]] bool is_undo(EntryId write) const;

@@ -41,7 +41,7 @@ EventRank rank_of_event(const Entry& entry) {
       what > What::end_of_built_in || !event_kind(what).trouble.empty() ||
       is_any_event(what, {What::applied, What::sent, What::published, What::key_recorded, What::key_not_found,
                           What::total_read, What::fetched, What::acknowledged, What::marked,
-                          What::partition_moved, What::put_in_outbox});
+                          What::partition_moved, What::put_in_outbox, What::delay_ended});
   return !is_routine || matters ? EventRank::told : EventRank::hidden;
 }
 
@@ -70,8 +70,8 @@ EntryId main_event_of(const JobTracks& tracks, EntryId id) {
     case What::received:
       return (*delivery)[What::sent];
     case What::published:
-      return is_any_event(chronicle[entry.cause].what, {What::selected, What::asked_again}) ? entry.cause
-                                                                                            : id;
+      if (is_any_event(chronicle[entry.cause].what, {What::selected, What::asked_again})) return entry.cause;
+      return is_request_route(chronicle.board(), entry.route) ? kNoEntry : id;  // its delivery is the request
     case What::failed:
       return trouble_behind(chronicle, id) != kNoEntry ? trouble_behind(chronicle, id) : id;
     case What::attempt_stopped:
@@ -133,6 +133,10 @@ class KeyEventChooser {
  private:
   void offer(EntryId id, EventRank rank) {
     if (id == kNoEntry || rank == EventRank::hidden || chronicle_[id].part == kNoPart) return;
+    // The branch of a case is the job's usual course.
+    const BoardHandler* const handler =
+        chronicle_.board().cases.empty() ? nullptr : chronicle_.handler_at(id);
+    if (handler != nullptr && tests_case(*handler, chronicle_[id]) && has_cause_) return;
     ranks_[id] = std::max(ranks_[id], rank);
   }
 
@@ -153,10 +157,13 @@ class KeyEventChooser {
       entries = {entries.begin(), std::upper_bound(entries.begin(), entries.end(), decided_)};
     if (harm_.kind == StoryHarm::Kind::other)
       offer_each(entries, [](What what) { return what == What::sent; });
-    offer_each(entries, [](What what) {
-      return is_write_event(what) || is_fault_event(what) ||
-             event_kind(what).category == EventCategory::damage;
-    });
+    // On a board of services, the story has chosen the few handlers whose writes and faults matter.
+    const bool has_services = chronicle_.board().has_services;
+    if (!has_services) offer_each(entries, is_write_event);
+    if (!has_services || harm_.kind == StoryHarm::Kind::other)
+      offer_each(entries, [](What what) {
+        return is_fault_event(what) || event_kind(what).category == EventCategory::damage;
+      });
     if (!has_cause_) offer_each(entries);
     offer_crashes_during_work(entries);
   }
@@ -356,12 +363,21 @@ class KeyEventChooser {
     }
   }
 
+  // On a board of services, this tells the messages of one job apart.
+  [[nodiscard]] std::optional<SubscriberId> subscriber_at(EntryId id) const {
+    const BoardHandler* const handler = chronicle_.board().has_services ? chronicle_.handler_at(id) : nullptr;
+    return handler != nullptr ? std::optional(handler->subscriber) : std::nullopt;
+  }
+
   // A handler skips a job because of the last key that was written for it.
   void offer_key_before(EntryId skip) {
     EntryId written = kNoEntry;
     for (const EntryId id : chronicle_.entries_of(chronicle_[skip].job)) {
-      if (id < skip && is_any_event(chronicle_[id].what,
-                                    {What::key_recorded, claim_events().claimed, claim_events().completed}))
+      const bool is_own =
+          !chronicle_.board().has_services || written == kNoEntry || subscriber_at(id) == subscriber_at(skip);
+      if (id < skip && is_own &&
+          is_any_event(chronicle_[id].what,
+                       {What::key_recorded, claim_events().claimed, claim_events().completed}))
         written = id;
     }
     offer(written, EventRank::major);
@@ -391,7 +407,8 @@ class KeyEventChooser {
                                : entry.what == What::published && tracks_.is_published_again(id);
     const bool is_replayed =
         entry.what == What::error_answered && chronicle_[entry.cause].what == What::recognized;
-    return std::tuple(entry.what, entry.job, chronicle_.part_of(id).first_replica,
+    return std::tuple(entry.what, entry.job, chronicle_.part_of(id).first_replica, subscriber_at(id),
+                      topic_of(chronicle_.board(), entry),
                       has_subject ? entry.detail : std::uint8_t{is_repeat || is_replayed});
   }
 

@@ -25,7 +25,8 @@ EventRoute route_of_publish(const Chronicle& chronicle, EntryId id) {
   const What what = chronicle[id].what;
   if (what == What::selected) id = EntryId{static_cast<std::uint32_t>(id) + 1};
   while (id != kNoEntry && chronicle[id].what != What::published) id = chronicle[id].cause;
-  const Actor sender{chronicle[id].part}, broker{broker_of_publish(chronicle.board(), chronicle[id])};
+  const Actor sender{chronicle[id].part},
+      broker{shown_part(chronicle.board(), broker_of_publish(chronicle.board(), chronicle[id]))};
   return what == What::confirm_lost
              ? arrow_between(RouteKind::response, broker, sender, true)
              : arrow_between(RouteKind::message, sender, broker, what == What::publish_lost);
@@ -49,10 +50,10 @@ EventRoute route_of_entry(const JobTracks& tracks, EntryId id) {
   if (is_any_event(entry.what, {What::published, What::selected, What::publish_lost, What::confirm_lost}))
     return route_of_publish(chronicle, id);
   const DeliveryTrack* const delivery = tracks.delivery_of(id);
-  const Actor part{entry.part};
+  const Actor part{shown_part(chronicle.board(), entry.part)};
   if (delivery == nullptr) return {RouteKind::note, part, part};
   const Actor handler{consumer_of(chronicle, *delivery), delivery},
-      broker{chronicle[(*delivery)[What::sent]].part};
+      broker{shown_part(chronicle.board(), chronicle[(*delivery)[What::sent]].part)};
   if (entry.what == What::sent || entry.what == What::delivery_lost)
     return arrow_between(RouteKind::message, broker, handler, entry.what == What::delivery_lost);
   if (entry.what == What::acknowledged || entry.what == What::acknowledgment_lost)

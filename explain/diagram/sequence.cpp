@@ -9,6 +9,7 @@
 #include "explain/film/board_film.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/outcome.hpp"
+#include "io/document/patch.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 
@@ -26,12 +27,11 @@ StepSource source_of(const JobTracks& tracks, EntryId id, const Actor& actor) {
   const Chronicle& chronicle = tracks.chronicle();
   const Entry& entry = chronicle[id];
   const BoardStep* step = tracks.step_of(id);
-  const Part* part = step == nullptr ? &chronicle.board().parts[index(actor.part)]
-                                     : &chronicle.part_of((*tracks.delivery_of(id))[What::attempt_started]);
-  if (const std::size_t next = step_after_crash(entry); next < part->steps.size()) step = &part->steps[next];
-  if (step == nullptr) return {part->drafted};
-  return {part->drafted, step - part->steps.data() < part->handler_steps ? "handler" : "on_giving_up",
-          step->stated};
+  const BoardHandler* const handler = chronicle.handler_at(id);
+  if (const std::size_t next = step_after_crash(entry); handler != nullptr && next < handler->steps.size())
+    step = &handler->steps[next];
+  if (step == nullptr) return {chronicle.board().parts[index(actor.part)].drafted};
+  return source_of_step(chronicle.board(), *handler, *step);
 }
 
 // Each row starts as a step of its own. Neighbors are then joined until few enough are left.
@@ -55,7 +55,7 @@ class SequenceBuilder {
     const SequenceLanes lanes(chronicle_, routes);
     const EventWords words(tracks_, lanes, names_jobs);
     for (std::size_t at = 0; at < events_.shown.size(); ++at)
-      add_event(events_.shown[at], routes[at], lanes, printable(words.of(events_.shown[at], routes[at])));
+      add_event(events_.shown[at], routes[at], lanes, words);
     if (routes.size() > events_.shown.size()) add_ending(lanes.of(routes.back().to));
     while (pieces_.size() > kMostSequenceSteps) join_closest();
     return finish(lanes);
@@ -81,9 +81,11 @@ class SequenceBuilder {
   }
 
   void add_event(const KeyEvent& event, const EventRoute& route, const SequenceLanes& lanes,
-                 std::string text) {
+                 const EventWords& words) {
+    std::string text = printable(words.of(event, route));
+    const BoardHandler* const handler = words.acting_handler(event, route);
     const Entry& entry = chronicle_[event.entry];
-    std::string actor = lanes.name_of(route.from);
+    std::string actor = with_handler(lanes.name_of(route.from), handler);
     if (!text.starts_with(actor + " ")) actor.clear();
     std::string predicate = text.substr(actor.empty() ? 0 : actor.size() + 1);
     const Duration pause = rows_.empty() ? Duration{} : entry.at - rows_.back().at;
@@ -91,8 +93,12 @@ class SequenceBuilder {
       text = say("after a gap of {1}, {2}", {pause_text(pause), text});
       predicate = say("after a gap of {1}, {2}", {pause_text(pause), predicate});
     }
+    // A lane names only the worker.
+    const bool names_handler = !actor.empty() && handler != nullptr && !handler->name().empty();
+    const std::string label =
+        names_handler ? say("{1}: {2}", {'`' + handler->name() + '`', predicate}) : predicate;
     rows_.push_back({route.kind, entry.at, event.entry, entry.job, lanes.of(route.from), lanes.of(route.to),
-                     with_curly_quotes(predicate), event.mark, route.is_lost});
+                     with_curly_quotes(label), event.mark, route.is_lost});
     pieces_.push_back({{std::move(text), event.entry, source_of(tracks_, event.entry, route.from)},
                        std::move(actor),
                        std::move(predicate),
@@ -103,6 +109,7 @@ class SequenceBuilder {
   [[nodiscard]] std::string ending_words() const {
     if (harm_.kind == StoryHarm::Kind::end_state && job_ != kNoJob) {
       std::string nearest = nearest_outcome_words(chronicle_.board(), tracks_.of(job_));
+      if (nearest.empty()) nearest = wrong_case_words(chronicle_.board(), tracks_.of(job_));
       if (!nearest.empty()) return nearest;
     }
     if (events_.missing.none()) return harm_.words;
@@ -126,11 +133,11 @@ class SequenceBuilder {
 
   [[nodiscard]] StepSource source_of_missing() const {
     const Board& board = chronicle_.board();
-    for (const Part& part : board.parts) {
-      for (const BoardStep& step : part.handler()) {
+    for (const BoardHandler& handler : board.handlers) {
+      for (const BoardStep& step : handler.handler()) {
         if (has_effect(step.role) && !step.undoes && events_.missing[step.effect] &&
-            &board.effects_of(part) == &board.effects_of(job_))
-          return {part.drafted, "handler", step.stated};
+            handler.group == board.users_of(job_).group)
+          return source_of_step(board, handler, step);
       }
     }
     return pieces_.back().step.source;
@@ -185,6 +192,11 @@ class SequenceBuilder {
 };
 
 }  // namespace
+
+StepSource source_of_step(const Board& board, const BoardHandler& handler, const BoardStep& step) {
+  const bool is_giving_up = &step - handler.steps.data() >= handler.handler_steps;
+  return {board.part_of(handler).drafted, handler.stated->path(is_giving_up), step.stated};
+}
 
 bool Sequence::has_damage_at(std::string_view drafted) const {
   if (!chart.bars.empty()) return false;  // the part at which a late job ends need not be the slow one
@@ -247,7 +259,12 @@ void locate_steps(Sequence& sequence, const Node& document) {
   for (SequenceStep& step : sequence.steps) {
     const Node* const part = board == nullptr ? nullptr : board->find(step.source.part);
     if (part == nullptr) continue;
-    const Node* node = step.source.list.empty() ? nullptr : part->find(step.source.list);
+    const Node* node = step.source.list.empty() ? nullptr : part;
+    for (std::string_view path = step.source.list; node != nullptr && !path.empty();) {
+      const std::string_view key = first_key(*node, path);
+      node = node->find(key);
+      path.remove_prefix(std::min(path.size(), key.size() + 1));
+    }
     if (node != nullptr && step.source.position < node->items.size())
       node = &node->items[step.source.position];
     step.place = (node == nullptr ? part : node)->place;

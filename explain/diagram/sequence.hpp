@@ -45,10 +45,14 @@ struct SequenceRow {
 
 // Where a scenario states what acts in a step.
 struct StepSource {
-  std::string part{};        // Part::drafted
-  std::string_view list{};   // "handler" or "on_giving_up"; empty for the part as a whole
+  std::string part{};  // Part::drafted
+  std::string
+      list{};  // the path from the part, such as "handler" or "handlers.place"; empty for the part itself
   std::size_t position = 0;  // in that list
 };
+
+// Precondition: the step is one of the handler's.
+StepSource source_of_step(const Board& board, const BoardHandler& handler, const BoardStep& step);
 
 struct SequenceStep {
   std::string text;  // a clause: "worker 1 charged job 4, then crashed"

@@ -57,7 +57,7 @@ class StayCollector {
 
  private:
   [[nodiscard]] LinkId link_of(const Entry& entry) const {
-    return entry.detail < board_.links.size() ? LinkId{entry.detail}
+    return entry.detail < board_.links.size() ? board_.links[entry.detail].connection
                                               : board_.parts[index(entry.part)].links[0];
   }
 
@@ -90,6 +90,7 @@ class StayCollector {
   }
 
   void take_of_queue(const Entry& entry) {
+    if (board_.parts[index(entry.part)].sends_requests()) return;
     switch (entry.what) {
       case What::stored:
         open(Stand::queued, entry).which = static_cast<std::uint8_t>(messages_[index(entry.message)].queue);
@@ -283,7 +284,12 @@ class StayCollector {
 struct Trouble {
   JobId job = kNoJob;
   std::string sentence;
+  FilmSubject subject{};
 };
+
+Trouble trouble_of_story(const Story& story) {
+  return {story.job, story.sentence, {story.entries, story.entry}};
+}
 
 Trouble first_trouble(const Recording& recording) {
   const std::vector<Story> stories = tell_stories(recording.board(), recording.trace());
@@ -295,22 +301,23 @@ Trouble first_trouble(const Recording& recording) {
   };
   auto found = std::find_if(stories.begin(), stories.end(), is_missed);
   if (found == stories.end() && recording.report().met) found = stories.begin();
-  if (found != stories.end()) return {found->job, found->sentence};
+  if (found != stories.end()) return trouble_of_story(*found);
   const bool goes_on = recording.report().outcome.ending == Ending::event_limit;
   for (const GoalResult& goal : goals) {
     if (goal.met) continue;
     const Cause cause = tell_violation(recording.recipe(), recording.trace(), goal.goal, goes_on);
-    if (!cause.chart.bars.empty()) return {cause.harm.job, cause.sentence};
+    if (!cause.chart.bars.empty()) return {cause.harm.job, cause.sentence, {cause.entries, cause.decided}};
     const ToldBy by = goal.goal.measure->told_by;
     if ((by == ToldBy::stale || by == ToldBy::wrong_total || by == ToldBy::below_minimum ||
          by == ToldBy::wrong_outcome) &&
         cause.decided != kNoEntry)
-      return {recording.entry(cause.decided).job, cause.sentence};
+      return {recording.entry(cause.decided).job, cause.sentence, {cause.entries, cause.decided}};
     for (const EntryId id : cause.entries) {
-      if (recording.entry(id).job != kNoJob) return {recording.entry(id).job, cause.sentence};
+      if (recording.entry(id).job != kNoJob)
+        return {recording.entry(id).job, cause.sentence, {cause.entries, cause.decided}};
     }
   }
-  if (!stories.empty()) return {stories.front().job, stories.front().sentence};
+  if (!stories.empty()) return trouble_of_story(stories.front());
   return {};
 }
 
@@ -337,7 +344,7 @@ void add_trips(BoardFilm& film, const Recording& recording, Time until) {
   for (const Lane& lane : flights.lanes()) {
     for (const Flight& flight : lane.flights) {
       if (!film.shows(flight.job) || flight.start > until) continue;
-      Trip trip{.link = lane.link,
+      Trip trip{.link = recording.board().links[index(lane.link)].connection,
                 .kind = lane.kind,
                 .job = flight.job,
                 .is_lost = flight.end != FlightEnd::arrived,
@@ -389,7 +396,7 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
   }
   std::erase_if(film.outages, [&](const Outage& each) { return each.from.at > film.end; });
   add_trips(film, recording, film.end);
-  tell_film(film, chronicle);
+  tell_film(film, chronicle, film.has_trouble && board.has_services ? trouble.subject : FilmSubject{});
   collector.pencil_claims();
   // Where all goals are met, nothing that happened is bad.
   for (FilmStep& step : film.story) step.is_bad = step.is_bad && !recording.report().met;

@@ -56,7 +56,7 @@ struct Stay {
   PartId part = kNoPart;
   MessageId message = kNoMessage;
   std::uint32_t delivery = 0;
-  std::uint8_t which = 0;  // of a message: the queue of the board; of an effect: as in Part::effects
+  std::uint8_t which = 0;  // of a message: the queue of the board; of an effect: as in JobGroup::effects
   bool is_pencil = false;  // in a transaction that is open, and may be undone
   bool is_again = false;   // of an effect or an undo: a duplicate
   FilmMoment from{}, to = kFilmEnd;

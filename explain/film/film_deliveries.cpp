@@ -76,6 +76,7 @@ RankedEnd end_words(const Chronicle& chronicle, const Entry& entry) {
     case What::declined:
       return {3, DeliveryEnd::Kind::nothing, "Declined"};
     case What::step_skipped:
+      if (tests_case(*board.handler_at(entry), entry)) return {};
       return {2, DeliveryEnd::Kind::nothing, "Step skipped"};
     case What::applied_again:
       return {6, DeliveryEnd::Kind::again, done() + " again"};
@@ -136,9 +137,11 @@ std::string explain_deliveries(const Chronicle& chronicle, const Counters& count
              : text + " This list leaves out " + count_of_things(untold, "redelivery", "redeliveries") + ".";
 }
 
-std::vector<DeliveryEnd> delivery_ends(const Chronicle& chronicle, const JobTrack& track) {
+std::vector<DeliveryEnd> delivery_ends(const Chronicle& chronicle, const JobTrack& track,
+                                       const SubscriberSet& subscribers) {
   std::map<EntryId, const DeliveryTrack*> by_sending;
   for (const MessageTrack& message : track.messages) {
+    if (!subscribers[index(message.subscriber)]) continue;
     for (const DeliveryTrack& delivery : message.deliveries) by_sending[delivery[What::sent]] = &delivery;
   }
   std::vector<DeliveryEnd> ends;

@@ -14,7 +14,8 @@ namespace ackboard {
 // first few causes of the redeliveries. It is empty if the run has no redelivery.
 std::string explain_deliveries(const Chronicle& chronicle, const Counters& counters);
 
-// In the order in which the broker sent them.
-std::vector<DeliveryEnd> delivery_ends(const Chronicle& chronicle, const JobTrack& track);
+// In the order in which the broker sent them. Only the deliveries to these subscribers count.
+std::vector<DeliveryEnd> delivery_ends(const Chronicle& chronicle, const JobTrack& track,
+                                       const SubscriberSet& subscribers);
 
 }  // namespace ackboard

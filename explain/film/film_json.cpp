@@ -19,6 +19,7 @@ std::string_view name_of_end(DeliveryEnd::Kind kind) {
 FilmJson parts_json(const Board& board) {
   FilmJson parts = FilmJson::array();
   for (std::uint16_t at = 0; at < board.parts.size(); ++at) {
+    if (board.parts[at].sends_requests()) break;  // the hidden senders come last
     const PartTitle title = title_of(board, PartId{at});
     parts.push_back({{"name", valid_utf8(board.parts[at].name)},
                      {"title", valid_utf8(title.name)},
@@ -31,6 +32,7 @@ FilmJson parts_json(const Board& board) {
 FilmJson links_json(const Board& board) {
   FilmJson links = FilmJson::array();
   for (const Link& link : board.links) {
+    if (&link != &board.links[index(link.connection)]) break;  // the links of further queues come last
     links.push_back({{"from", valid_utf8(board.parts[index(link.from)].name)},
                      {"to", valid_utf8(board.parts[index(link.to)].name)},
                      {"protocol", link.protocol->name}});

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "explain/diagram/job_tracks.hpp"
 #include "explain/film/film_deliveries.hpp"
 #include "explain/playback/pauses.hpp"
 #include "explain/product_terms.hpp"
+#include "explain/story/chain.hpp"
 #include "explain/story/claims.hpp"
 #include "explain/story/comeback.hpp"
 #include "explain/story/highlights.hpp"
@@ -30,7 +32,7 @@ std::string kind_words(const Part& part) {
 
 // "the worker"; of several of a kind its own name.
 std::string the_part(const Board& board, PartId id) {
-  const Part& part = board.parts[index(id)];
+  const Part& part = board.parts[index(shown_part(board, id))];
   const auto alike = std::count_if(board.parts.begin(), board.parts.end(),
                                    [&](const Part& each) { return each.kind == part.kind; });
   if (alike > 1) return part.name;
@@ -64,6 +66,8 @@ Caption fixed_caption(What what) {
       return {"{1} reaches {2}", "Until it receives the <ack>, it may deliver the message again."};
     case What::asked_again:
       return {"The client retries", "It sends {1} a second time."};
+    case What::delayed:
+      return {"{1} waits for its delay", "{2} has stored it, and queues it later."};
     case What::refused:
       return {"{2} rejects {1}", "Its queue is full."};
     case What::confirm_lost:
@@ -133,11 +137,16 @@ class FilmTeller {
   // The step has no title if the event gets no caption.
   [[nodiscard]] FilmStep step_of(const Moment& moment) const {
     const Caption caption = caption_of(moment);
-    const ProductTerms& terms = is_webhook_part(board_, moment.part) ? webhook_terms() : chronicle_.terms();
-    const std::string job = std::string(job_noun(board_)) + " " + std::to_string(job_number(track_.job));
+    const Entry& entry = chronicle_[moment.entry];
+    const ProductTerms& terms = is_webhook_entry(board_, entry) ? webhook_terms() : chronicle_.terms();
+    std::string job = std::string(job_noun(board_)) + " " + std::to_string(job_number(track_.job));
+    std::string part = the_part(board_, moment.part);
+    const std::string& topic =
+        entry.what == What::put_in_outbox ? board_.routes[entry.detail].topic : topic_of(board_, entry);
+    if (!moment.handler.empty()) part += " (" + moment.handler + ")";
+    if (!topic.empty() && topic != moment.handler && !is_write_event(entry.what)) job += " (" + topic + ")";
     const auto words = [&](std::string_view text) {
-      return capitalized(
-          say_in(terms, text, {job, the_part(board_, moment.part), caption.first, caption.second}));
+      return capitalized(say_in(terms, text, {job, part, caption.first, caption.second}));
     };
     return {{moment.at, moment.entry}, chronicle_[moment.entry].what, words(caption.title),
             words(caption.text),       caption.weight == Weight::bad, caption.weight == Weight::saved};
@@ -147,6 +156,17 @@ class FilmTeller {
   [[nodiscard]] Caption caption_of(const Moment& moment) const {
     const EntryId id = moment.entry;
     const Entry& entry = chronicle_[id];
+    if (entry.what == What::delivery_lost && is_request_route(board_, entry.route))
+      return fixed_caption(What::request_lost);
+    if (entry.what == What::step_skipped && tests_case(*chronicle_.handler_at(id), entry))
+      return {"{1} takes the branch of its case", "{2} {3}.", Weight::usual, moment.words};
+    if (entry.what == What::status_unmatched && board_.has_services)
+      return {"A guard stops {1}", "{2} {3}.", Weight::usual, moment.words};
+    if (entry.what == What::suppressed && board_.has_services &&
+        chronicle_[entry.cause].what == What::status_unmatched)
+      return {};
+    if (entry.what == What::slowed && board_.has_services && chronicle_[entry.cause].what == What::sent)
+      return {"{1} is held back", "Other messages can overtake it."};
     if (Caption fixed = fixed_caption(entry.what); !fixed.title.empty()) {
       // A scan or a compensation decides what becomes of the job, even without its message.
       if (removes_message(entry.what) && is_recovered(id)) fixed.weight = Weight::usual;
@@ -236,12 +256,14 @@ class FilmTeller {
     if (role == Role::called)
       return {"{2} sends an event about {1}", "It does not wait for the caller to commit."};
     if (chronicle_[id].delivery < 2)
-      return role == Role::publisher ? Caption{}
-                                     : Caption{"{2} publishes {1}", "Other consumers take it from here."};
-    const PartId broker = broker_of_publish(board_, chronicle_[id]);
+      return role == Role::publisher && chronicle_.part_of(id).follows == kNoPart
+                 ? Caption{}
+                 : Caption{"{2} publishes {1}", "Other consumers take it from here."};
+
     const bool is_duplicate =
         std::any_of(track_.publishes.begin(), track_.publishes.end(), [&](const PublishTrack& each) {
-          return each.published < id && chronicle_[each.stored].part == broker;
+          return each.published < id && each.stored != kNoEntry &&
+                 chronicle_[each.stored].route == chronicle_[id].route;
         });
     if (is_duplicate)
       return {"{1} is published again", "An earlier publish arrived, so this one is a duplicate."};
@@ -262,6 +284,9 @@ class FilmTeller {
     const Effect& effect = board_.effects_of(entry.job)[entry.detail];
     std::string name =
         effect.is_charge() ? std::to_string(job_number(entry.job)) : name_as_words(effect.name);
+    if (effect.is_status && board_.has_services)
+      return {"{1} gets the status {3}", "No rollback can undo this any more.", Weight::usual,
+              std::move(name)};
     if (entry.what == What::applied_again)
       return {effect.is_charge() ? "Card {3} is charged again" : "{1}: {3} done again",
               "Nothing stopped the duplicate.", Weight::bad, std::move(name)};
@@ -277,8 +302,8 @@ class FilmTeller {
     const Part& part = chronicle_.part_of(id);
     return std::any_of(track_.effects.begin(), track_.effects.end(), [&](EntryId applied) {
       const Effect& effect = board_.effects_of(track_.job)[chronicle_[applied].detail];
-      return applied < id && (part.role != Role::consumer || effect.is_charge() ||
-                              board_.links[index(part.links.front())].queue == effect.queue);
+      return applied < id && (part.role != Role::consumer || (effect.is_charge() && !board_.has_services) ||
+                              effect.appliers[index(chronicle_.handler_at(id)->subscriber)]);
     });
   }
 
@@ -324,7 +349,9 @@ void tell_missing(BoardFilm& film, const Board& board, const JobTrack& track) {
     return;
   const std::vector<Effect>& effects = board.effects_of(track.job);
   std::size_t missing = 0;
-  while (track.standing.stands(missing)) ++missing;
+  while (board.has_services ? missing < effects.size() && !track.standing.end().missing[missing]
+                            : track.standing.stands(missing))
+    ++missing;
   if (missing >= effects.size() || !effects[missing].is_required || track.standing.is_withdrawn()) return;
   film.story.push_back(
       {{film.end, film.story.back().at.entry},
@@ -353,13 +380,35 @@ std::vector<Moment> story_moments(const BoardFilm& film, const Chronicle& chroni
   return moments;
 }
 
-void tell_steps(BoardFilm& film, const Chronicle& chronicle, const JobTrack& track) {
+// The effect that was duplicated or lost in the subject's story. Otherwise the charge, or else the first.
+std::uint8_t main_effect_of(const Chronicle& chronicle, const JobTrack& track, const FilmSubject& subject) {
+  if (chronicle[subject.decided].what == What::applied_again) return chronicle[subject.decided].detail;
+  const std::vector<std::uint8_t> lost =
+      subject.entries.empty() ? std::vector<std::uint8_t>() : lost_effects(chronicle, track);
+  if (!lost.empty()) return lost.front();
+  const std::vector<Effect>& effects = chronicle.board().effects_of(track.job);
+  const auto charge = std::ranges::find_if(effects, &Effect::is_charge);
+  return static_cast<std::uint8_t>(charge == effects.end() ? 0 : charge - effects.begin());
+}
+
+void tell_steps(BoardFilm& film, const Chronicle& chronicle, const JobTrack& track,
+                const FilmSubject& subject) {
   const FilmTeller teller(film, chronicle, track);
+  MessageSet messages;
+  for (const EntryId id : subject.entries) messages.insert(chronicle[id].message);
+  messages.erase(kNoMessage);
   for (const Moment& moment : story_moments(film, chronicle)) {
-    if (moment.at > film.end || film.story.size() >= (track.has_detour ? kMostStepsOfRecovery : kMostSteps))
-      break;
+    if (!messages.empty() && !messages.contains(message_behind(chronicle, moment.entry)) &&
+        !std::ranges::binary_search(subject.entries, moment.entry))
+      continue;
+    const bool is_full =
+        film.story.size() >=
+        (track.has_detour || chronicle.board().has_services ? kMostStepsOfRecovery : kMostSteps);
+    if (moment.at > film.end || (is_full && messages.empty())) break;
     FilmStep step = teller.step_of(moment);
-    if (step.title.empty()) continue;
+    // A long chain of messages must leave room for the harm at its end.
+    const bool is_routine = messages.size() > 1 && (step.what == What::stored || step.what == What::settled);
+    if (step.title.empty() || is_routine || (is_full && !step.is_bad)) continue;
     const bool is_the_end = film.has_trouble && step.is_bad;
     if (!is_told_enough(film.story, step)) film.story.push_back(std::move(step));
     if (is_the_end) break;
@@ -381,16 +430,17 @@ std::string size_of_machine(const Part& part) {
 
 }  // namespace
 
-void tell_film(BoardFilm& film, const Chronicle& chronicle) {
+void tell_film(BoardFilm& film, const Chronicle& chronicle, const FilmSubject& subject) {
   const JobTrack track = chronicle.track(film.followed);
   const std::vector<Effect>& effects = chronicle.board().effects_of(film.followed);
   for (const std::uint8_t effect : lost_effects(chronicle, track)) {
     if (effect < effects.size()) film.lost.push_back(effects[effect].name);
   }
-  const auto charge =
-      std::find_if(effects.begin(), effects.end(), [](const Effect& effect) { return effect.is_charge(); });
-  film.main_effect = static_cast<std::uint8_t>(charge == effects.end() ? 0 : charge - effects.begin());
-  film.deliveries = delivery_ends(chronicle, track);
+  film.main_effect = main_effect_of(chronicle, track, subject);
+  // Every handler of a service has deliveries of its own, and only those that apply the effect can repeat it.
+  const bool counts_all = !chronicle.board().has_services || effects.empty();
+  film.deliveries = delivery_ends(chronicle, track,
+                                  counts_all ? SubscriberSet().set() : effects[film.main_effect].appliers);
   film.delivered = "Delivered " + how_often(film.deliveries.size());
   film.done = (effects.empty() ? "done" : std::string(effects[film.main_effect].done)) + " " +
               how_often(times_applied(track, film.main_effect));
@@ -401,7 +451,7 @@ void tell_film(BoardFilm& film, const Chronicle& chronicle) {
     film.done +=
         ", " + undone_word(effects[film.main_effect]) + " " + how_often(static_cast<std::size_t>(undos));
   if (track.standing.is_declined() && times_applied(track, film.main_effect) == 0) film.done = "declined";
-  tell_steps(film, chronicle, track);
+  tell_steps(film, chronicle, track, subject);
 }
 
 std::string undone_word(const Effect& effect) { return effect.is_charge() ? "refunded" : "undone"; }
@@ -409,8 +459,8 @@ std::string undone_word(const Effect& effect) { return effect.is_charge() ? "ref
 std::string how_often(std::size_t times) { return times == 0 ? "never" : times_text(times); }
 
 std::string_view job_noun(const Board& board) {
-  for (const Part& part : board.parts) {
-    for (const Effect& effect : part.effects) {
+  for (const JobGroup& group : board.groups) {
+    for (const Effect& effect : group.effects) {
       if (effect.is_charge()) return "payment";
     }
   }

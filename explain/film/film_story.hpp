@@ -7,7 +7,13 @@
 
 namespace ackboard {
 
+// On a board of services a job has too many events for a film, so it tells those of one story.
+struct FilmSubject {
+  std::vector<EntryId> entries{};  // that the story mentions, in the order of time; empty: all of the job
+  EntryId decided = kNoEntry;
+};
+
 // Fills in what the film says about the followed job. Its stays, outages and end must be there.
-void tell_film(BoardFilm& film, const Chronicle& chronicle);
+void tell_film(BoardFilm& film, const Chronicle& chronicle, const FilmSubject& subject = {});
 
 }  // namespace ackboard

@@ -33,6 +33,7 @@ struct BoardGraph {
   struct Arrow {
     std::size_t from = 0, to = 0;  // two different cards
     LayoutPoint label;             // its size
+    bool is_two_way = false;       // it also stands for the opposite link
   };
   std::vector<Card> cards;
   std::vector<Arrow> arrows;

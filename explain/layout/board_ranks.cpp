@@ -34,6 +34,7 @@ Successors successors_of(const BoardGraph& graph) {
     const bool polls =
         graph.cards[arrow.from].role == Role::relay && graph.cards[arrow.to].role == Role::store;
     next[polls ? arrow.to : arrow.from].push_back(polls ? arrow.from : arrow.to);
+    if (arrow.is_two_way) next[arrow.to].push_back(arrow.from);
   }
   return next;
 }

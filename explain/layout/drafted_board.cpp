@@ -22,8 +22,23 @@ DraftedBoard::DraftedBoard(const Board& board) {
   };
   for (std::size_t at = 0; at < board.links.size(); ++at) {
     const Link& link = board.links[at];
-    arrow_of_link.push_back(link.first_replica == at ? labels.size() : arrow_of_link[link.first_replica]);
-    if (link.first_replica == at) add_arrow(link.from, link.to, protocol_words(*link.protocol));
+    const auto is_opposite = [&link](const Link& each) {
+      return each.from == link.to && each.to == link.from && each.protocol == link.protocol;
+    };
+    const auto opposite =
+        static_cast<std::size_t>(std::ranges::find_if(board.links, is_opposite) - board.links.begin());
+    if (link.first_replica != at) {
+      arrow_of_link.push_back(arrow_of_link[link.first_replica]);
+      is_reversed_link.push_back(is_reversed_link[link.first_replica]);
+      continue;
+    }
+    is_reversed_link.push_back(opposite < at);
+    arrow_of_link.push_back(opposite < at ? arrow_of_link[opposite] : labels.size());
+    if (opposite < at) {
+      graph.arrows[arrow_of_link.back()].is_two_way = true;
+    } else {
+      add_arrow(link.from, link.to, protocol_words(*link.protocol));
+    }
   }
   for (const PartId part : parts) {
     const PartId notified = board.parts[index(part)].notifies;

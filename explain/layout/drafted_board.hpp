@@ -1,4 +1,5 @@
-// A compiled board as its file states it: all replicas of a part are one part, and so are their links.
+// A compiled board as its file states it: all replicas of a part are one part, and so are their links. Two
+// opposite links with one protocol are one arrow.
 #pragma once
 
 #include <string>
@@ -16,6 +17,7 @@ struct DraftedBoard {
   std::vector<PartId> parts;        // the first replica of each card
   std::vector<std::string> labels;  // of each arrow: its protocol, or "events" from a provider
   std::vector<std::size_t> card_of_part, arrow_of_link;  // for each part and link of the compiled board
+  std::vector<bool> is_reversed_link;                    // it runs against its two-way arrow
 };
 
 // The usual spelling of a protocol: "HTTP/1.1", "in process".

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "explain/board_words.hpp"
 #include "sim/parts/users.hpp"
 
 namespace ackboard {
@@ -22,10 +23,14 @@ class Collector {
   void take(EntryId id, const Entry& entry) {
     switch (entry.what) {
       case What::published:
-        if (part(entry.part).role == Role::called) return;  // a provider's event crosses no link
-        return add(is_consumer(entry.part) ? LinkId{entry.detail} : link_of(entry), Crossing::publish,
-                   {entry.at, id, kNoEntry, entry.job, kNoMessage, entry.delivery});
+        if (part(entry.part).role == Role::called) return;              // a provider's event crosses no link
+        if (is_request_route(recording_.board(), entry.route)) return;  // its delivery is the request
+        return add(
+            recording_.board().link_between(
+                part(entry.part), recording_.board().routes[index(entry.route)].broker, Talk::publishing),
+            Crossing::publish, {entry.at, id, kNoEntry, entry.job, kNoMessage, entry.delivery});
       case What::stored:
+      case What::not_subscribed:
         end(entry.cause, id, FlightEnd::arrived);
         return answer(id, entry, false);
       case What::refused:
@@ -60,14 +65,20 @@ class Collector {
   static constexpr std::uint64_t kNowhere = ~std::uint64_t{0};
 
   [[nodiscard]] const Part& part(PartId id) const { return recording_.board().parts[index(id)]; }
-  [[nodiscard]] bool is_consumer(PartId id) const { return part(id).role == Role::consumer; }
+
   [[nodiscard]] bool is_broker(PartId id) const { return part(id).role == Role::broker; }
-  [[nodiscard]] LinkId link_of(const Entry& entry) const { return part(entry.part).links.front(); }
+  [[nodiscard]] LinkId link_of(const Entry& entry) const {
+    const auto queue_of = [this](LinkId link) { return recording_.board().links[index(link)].queue; };
+    const std::span<const LinkId> inputs = part(entry.part).input_links();
+    return *std::ranges::find(inputs, entry.queue, queue_of);
+  }
   [[nodiscard]] std::uint32_t copy_of(const Entry& entry) const {
     return recording_.last_state().messages[index(entry.message)].copy;
   }
 
-  void add(LinkId link, Crossing kind, const Flight& flight) {
+  void add(LinkId link, Crossing kind, Flight flight) {
+    flight.route = recording_.entry(flight.sent).route;
+    if (flight.number > 0) flight.queue = recording_.entry(flight.sent).queue;
     Lane& lane = lanes_[index(link) * kCrossings + static_cast<std::size_t>(kind)];
     of_entry_[index(flight.sent)] =
         (std::uint64_t{index(link) * kCrossings + static_cast<std::size_t>(kind)} << 32U) |
@@ -100,6 +111,8 @@ class Collector {
   }
 
   void end(EntryId sent, EntryId ended, FlightEnd how) {
+    if (recording_.board().has_services && sent != kNoEntry && recording_.entry(sent).what == What::slowed)
+      sent = recording_.entry(sent).cause;
     Flight* flight = flight_of(sent);
     if (flight == nullptr || flight->ended != kNoEntry) return;
     flight->ended = ended;
@@ -183,7 +196,9 @@ void Flights::add_requests(const Recording& recording) {
                   .copy = point.copy,
                   .number = point.number,
                   .step = point.step,
-                  .request = point.request};
+                  .request = point.request,
+                  .route = point.route,
+                  .queue = QueueId{point.queue}};
     if (!crossing.has_come) flight.end = FlightEnd::undelivered;
     if (crossing.lost != kNoEntry) flight.end = FlightEnd::lost;
     if (flight.end != FlightEnd::arrived) lane.bad.push_back(static_cast<std::uint32_t>(lane.flights.size()));
@@ -198,10 +213,11 @@ FaultPoint Flights::point_of(const Lane& lane, const Flight& flight) {
           .step = flight.step,
           .place = static_cast<std::uint16_t>(lane.link),
           .request = static_cast<std::uint8_t>(flight.request),
-          .queue = 0,  // the link says it
+          .queue = static_cast<std::uint8_t>(flight.queue),
           .job = flight.job,
           .copy = flight.copy,
-          .number = flight.number};
+          .number = flight.number,
+          .route = flight.route};
 }
 
 }  // namespace ackboard

@@ -34,6 +34,9 @@ struct Flight {
   std::uint8_t step = 0;      // as in FaultPoint: of requests and answers
   std::uint16_t request = 0;  // the same
 
+  RouteId route{};
+  QueueId queue{};  // of a delivery, and of what follows from one
+
   // It was sent before: a delivery, or what follows from one, a publish or a request beyond the first.
   [[nodiscard]] bool is_repeat() const { return number > 1 || (number == 0 && copy > 1) || request > 1; }
 };

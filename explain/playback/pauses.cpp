@@ -14,6 +14,10 @@ const Fault* pause_at(const Board& board, const Entry& entry) {
     const std::int64_t selected = fault.select.delivery.value_or(Selector::kAny);
     if (fault.select.job.value_or(job) != job || (selected != Selector::kAny && selected != delivery))
       continue;
+    const BoardHandler* const handler = board.handler_at(entry);
+    if (!fault.select.handler.empty() &&
+        (handler == nullptr || !fault.subscribers[index(handler->subscriber)]))
+      continue;
     if (fault.question != Question::pausing || pause != nullptr) return nullptr;
     pause = &fault;
   }

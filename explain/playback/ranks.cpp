@@ -8,7 +8,8 @@ std::vector<std::size_t> ranks_of(const Board& board) {
   constexpr std::size_t kUnknown = SIZE_MAX;
   std::vector<std::size_t> ranks;
   for (const Part& part : board.parts)
-    ranks.push_back(part.role == Role::publisher || part.role == Role::scheduler ? 0 : kUnknown);
+    ranks.push_back(
+        part.role == Role::publisher || part.role == Role::scheduler || part.sends_requests() ? 0 : kUnknown);
   for (std::size_t rank = 0; rank < board.parts.size(); ++rank) {
     for (const Link& link : board.links) {
       // A consumer and a relay open the connection, and are given what they ask for.

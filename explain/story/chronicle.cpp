@@ -31,21 +31,41 @@ void StepCount::read(What what, std::uint8_t detail) {
     return;
   }
   if (what == What::transaction_committed) by_commit_ = pending_;
-  done_ += std::size_t{event_kind(what).ends_step};
+  if (what == What::called) done_ = after_publishes();
+  const bool names_its_step = what == What::step_skipped || what == What::error_ignored;
+  if (event_kind(what).ends_step) done_ = (names_its_step ? done_ : after_publishes()) + 1;
 }
 
-std::size_t StepCount::current(const Part& consumer) const {
-  for (std::size_t at = 0; is_open_ && at <= done_ && at < consumer.steps.size(); ++at) {
-    if (consumer.steps[at].role == StepRole::custom && consumer.steps[at].is_inside)
-      return consumer.steps.size();
+std::size_t StepCount::after_publishes() const {
+  std::size_t at = done_;
+  while (skips_publishes_ && at < handler_->steps.size() && handler_->steps[at].role == StepRole::publishes)
+    ++at;
+  return at;
+}
+
+std::size_t StepCount::current() const {
+  const std::vector<BoardStep>& steps = handler_->steps;
+  for (std::size_t at = 0; is_open_ && at <= done_ && at < steps.size(); ++at) {
+    if (steps[at].role == StepRole::custom && steps[at].is_inside) return steps.size();
   }
-  return done_;
+  // The handler may be past a publish, unless only its acknowledgment follows.
+  const std::size_t next = after_publishes();
+  const bool is_last_work =
+      next == done_ + 1 && (next == steps.size() || steps[next].role == StepRole::acknowledges);
+  return next == done_ || is_last_work ? done_ : steps.size();
 }
 
 namespace {
 
 std::pair<MessageId, std::uint32_t> delivery_key(const Entry& entry) {
   return {entry.message, entry.delivery};
+}
+
+// The link over which that queue delivers to the consumer.
+const Link& input_from(const Board& board, PartId consumer, QueueId queue) {
+  const auto queue_of = [&board](LinkId link) { return board.links[index(link)].queue; };
+  const std::span<const LinkId> inputs = board.parts[index(consumer)].input_links();
+  return board.links[index(*std::ranges::find(inputs, queue, queue_of))];
 }
 
 // Reads the entries of one job in the order of time.
@@ -62,9 +82,7 @@ class JobReader {
     read_publishing(id, entry);
     track_.standing.read(id, entry);
     track_.completed = track_.standing.completed();
-    for (const What what : {What::condition_met, What::step_skipped, What::giving_up, What::undone,
-                            What::undone_again, What::selected, What::error_ignored})
-      track_.has_detour = track_.has_detour || entry.what == what;
+    read_detour(id, entry);
     if (entry.what == What::applied || entry.what == What::applied_again) read_effect(id, entry);
     if (entry.message == kNoMessage || entry.what == What::stored) return;
     MessageTrack& message = message_of(entry.message);
@@ -79,6 +97,8 @@ class JobReader {
     const bool begins = entry.what == What::sent || entry.what == What::received;
     if (begins && entry.delivery > 1) message.deliveries[entry.delivery - 2].next = id;
     DeliveryTrack& delivery = message.deliveries[entry.delivery - 1];
+    if (delivery.first.empty() || entry.what == What::received)
+      delivery.steps = StepCount(chronicle_.board(), *chronicle_.board().handler_at(entry));
     delivery.steps.read(entry.what, entry.detail);
     if (!delivery.has(entry.what)) delivery.first.emplace_back(entry.what, id);
   }
@@ -86,6 +106,19 @@ class JobReader {
   JobTrack take() { return std::move(track_); }
 
  private:
+  // A branch of a case is the usual course of its jobs.
+  void read_detour(EntryId id, const Entry& entry) {
+    const What what = entry.what;
+    const bool recovers = what == What::undone || what == What::undone_again || what == What::selected;
+    const bool tests = what == What::condition_met || what == What::step_skipped;
+    const bool decides =
+        what == What::giving_up || what == What::error_ignored ||
+        (tests && (chronicle_.board().cases.empty() || !tests_case(*chronicle_.handler_at(id), entry)));
+    track_.has_recovery = track_.has_recovery || recovers;
+    track_.has_detour = track_.has_detour || recovers || decides;
+    if (decides) message_of(entry.message).has_detour = true;
+  }
+
   void read_effect(EntryId id, const Entry& entry) {
     track_.effects.push_back(id);
     if (entry.detail >= track_.repeats_of.size()) track_.repeats_of.resize(entry.detail + std::size_t{1});
@@ -98,7 +131,7 @@ class JobReader {
         track_.in_outbox.push_back(id);
         break;
       case What::published:
-        track_.publishes.push_back({.published = id});
+        track_.publishes.push_back({.published = id, .attempt = chronicle_.attempt_behind(id)});
         if (is_relay_without_confirms(chronicle_.board(), entry.part)) leave_outbox(track_.publishes.back());
         break;
       case What::publish_lost:
@@ -106,6 +139,9 @@ class JobReader {
         break;
       case What::stored:
         return store(id, entry);
+      case What::not_subscribed:
+        publish_behind(entry).stored = id;
+        return leave_outbox(publish_behind(entry));
       case What::refused:
         publish_behind(entry).refused = id;
         break;
@@ -120,10 +156,10 @@ class JobReader {
         publish_behind(entry).confirm_lost = id;
         break;
       case What::confirmed:
-        track_.confirmed = id;
+        if (chronicle_.part_of(id).follows == kNoPart) track_.confirmed = id;
         break;
       case What::told_failed:
-        track_.told_failed = id;
+        if (chronicle_.part_of(id).follows == kNoPart) track_.told_failed = id;
         break;
       default:
         break;
@@ -145,25 +181,25 @@ class JobReader {
     std::erase(track_.in_outbox, id);
   }
 
-  // One message for each queue of the broker, in their order.
+  // Each queue that takes the route gets a message.
   void store(EntryId id, const Entry& entry) {
     PublishTrack& behind = publish_behind(entry);
     const auto publish = static_cast<std::size_t>(&behind - track_.publishes.data());
     const bool is_another = track_.messages.empty() || track_.messages.back().publish != publish;
-    nth_queue_ = is_another ? 0 : nth_queue_ + 1;
-    copies_ += std::uint32_t{is_another};
+    const Board& board = chronicle_.board();
+    std::uint32_t& copies = copies_[board.has_services ? entry.route : RouteId{}];
+    copies += std::uint32_t{is_another};
     behind.stored = id;
     leave_outbox(behind);
-    const QueueId queue = chronicle_.part_of(id).queues[nth_queue_];
-    track_.messages.push_back({entry.message, publish, copies_, queue, {}, kNoEntry});
+    track_.messages.push_back({entry.message, publish, copies, entry.queue, entry.route,
+                               board.routes[index(entry.route)].subscriber_in(entry.queue)});
   }
 
   MessageTrack& message_of(MessageId id) { return track_.messages[track_.place_of(id)]; }
 
   const Chronicle& chronicle_;
   JobTrack track_;
-  std::size_t nth_queue_ = 0;  // of the publish that was stored last
-  std::uint32_t copies_ = 0;
+  std::map<RouteId, std::uint32_t> copies_;
 };
 
 }  // namespace
@@ -186,10 +222,7 @@ const DeliveryTrack& JobTrack::delivery(const Entry& entry) const {
 }
 
 PartId broker_of_publish(const Board& board, const Entry& published) {
-  const Part& part = board.parts[index(published.part)];
-  if (part.role == Role::called) return part.notifies;  // a provider's event crosses no link
-  const LinkId link = part.role == Role::publisher ? part.links.front() : LinkId{published.detail};
-  return board.links[index(link)].server;
+  return board.routes[index(published.route)].broker;
 }
 
 Chronicle::Chronicle(const Board& board, std::span<const Entry> trace, bool goes_on)
@@ -248,7 +281,7 @@ std::span<const EntryId> Chronicle::entries_around(const Entry& of_delivery) con
 void Chronicle::note_killed_batch(EntryId timeout) {
   const Entry* member = &(*this)[timeout];
   if (part_of(timeout).role != Role::consumer) return;
-  const auto& worker = board_.params<ConsumerParams>(member->part);
+  const ClientSettings& worker = input_from(board_, member->part, member->queue).settings;
   for (std::int64_t left = worker.batch; left > 0; --left) {
     timeouts_[{member->message, member->delivery}] = timeout;
     const Entry& before = trace_[index(last_of(*member, What::attempt_started)) - 2];
@@ -340,9 +373,53 @@ PartId consumer_of(const Chronicle& chronicle, const DeliveryTrack& delivery) {
   if (delivery.has(What::received)) return chronicle[delivery[What::received]].part;
   const Board& board = chronicle.board();
   const Entry& sent = chronicle[delivery[What::sent]];
-  const QueueId queue = board.parts[index(sent.part)].queues.front();
-  return board.links[sent.detail < 255 ? sent.detail : index(board.queues[index(queue)].consumers.front())]
-      .client;
+  const LinkId first = board.queues[index(sent.queue)].consumers.front();
+  return board.links[sent.detail < 255 ? sent.detail : index(first)].client;
+}
+
+const BoardHandler& handler_of(const Chronicle& chronicle, const DeliveryTrack& delivery) {
+  const Entry& sent = chronicle[delivery[What::sent]];
+  return chronicle.board().handler_of(sent.queue, sent.route, consumer_of(chronicle, delivery));
+}
+
+const ClientSettings& settings_of(const Chronicle& chronicle, const DeliveryTrack& delivery) {
+  const QueueId queue = chronicle[delivery[What::sent]].queue;
+  return input_from(chronicle.board(), consumer_of(chronicle, delivery), queue).settings;
+}
+
+EntryId Chronicle::attempt_behind(EntryId id) const {
+  const Entry& entry = (*this)[id];
+  if (entry.what == What::crashed) {
+    if (entry.detail == kCrashedByTime || (entry.detail & kCrashedAfterEvent) != 0) return kNoEntry;
+    id = entry.cause;
+  }
+  const JobId job = (*this)[id].job;
+  for (; id != kNoEntry && (*this)[id].job == job; id = (*this)[id].cause) {
+    if ((*this)[id].what == What::attempt_started) return id;
+    if (part_of(id).role == Role::publisher) break;
+  }
+  return kNoEntry;
+}
+
+const BoardHandler* Chronicle::handler_at(EntryId id) const {
+  if (id == kNoEntry) return nullptr;
+  const Entry& entry = (*this)[id];
+  if (entry.message == kNoMessage) return handler_at(attempt_behind(id));
+  if (entry.delivery == 0 && entry.what != What::applied) return nullptr;  // a merged job has no delivery
+  const EntryId received = part_of(id).role == Role::consumer ? kNoEntry : last_of(entry, What::received);
+  return board_.handler_at(received == kNoEntry ? entry : (*this)[received]);
+}
+
+std::string Chronicle::actor_of(EntryId id) const {
+  const Part& part = part_of(id);
+  const bool has_names = part.handlers > 0 && !board_.handlers_of(part).front().name().empty();
+  return with_handler(part.name, has_names ? handler_at(id) : nullptr);
+}
+
+// The entry before a crash that follows a `publish` is about the new message.
+const Entry& Chronicle::before_crash(EntryId crash) const {
+  const EntryId attempt = board_.has_services ? attempt_behind(crash) : kNoEntry;
+  return (*this)[attempt != kNoEntry ? attempt : (*this)[crash].cause];
 }
 
 Standing Chronicle::standing_of(JobId job) const {

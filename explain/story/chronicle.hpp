@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "explain/board_words.hpp"
 #include "explain/product_terms.hpp"
 #include "explain/story/standing.hpp"
 #include "sim/board.hpp"
@@ -23,14 +24,23 @@ bool removes_message(What what);
 // no step of its own.
 class StepCount {
  public:
+  StepCount() = default;
+  StepCount(const Board& board, const BoardHandler& handler)
+      : handler_(&handler), skips_publishes_(board.has_services) {}
+
   void read(What what, std::uint8_t detail);
   // The index of the step that it has not finished, which may be one past the last.
   [[nodiscard]] std::size_t done() const { return done_; }
   // The step that the handler is in, or one past the last if the trace does not show it. A step that counts
   // at the commit, like `complete` in a transaction, has no entry until then.
-  [[nodiscard]] std::size_t current(const Part& consumer) const;
+  [[nodiscard]] std::size_t current() const;
 
  private:
+  // The first step from `done_` on that is no publish.
+  [[nodiscard]] std::size_t after_publishes() const;
+
+  const BoardHandler* handler_ = nullptr;
+  bool skips_publishes_ = false;  // no entry of a delivery ends a `publish`, so the next step's entry does
   std::size_t done_ = 0;
   int pending_ = 0, by_commit_ = 0;
   bool is_open_ = false;  // the handler is in a transaction
@@ -65,6 +75,7 @@ struct PublishTrack {
   EntryId refused = kNoEntry;
   EntryId ignored = kNoEntry;  // for a repeat, or what the broker took for one; or no queue took it
   EntryId confirm_lost = kNoEntry;
+  EntryId attempt = kNoEntry;  // the `attempt_started` that led to it; kNoEntry: of a producer or a scheduler
 };
 
 struct MessageTrack {
@@ -72,7 +83,10 @@ struct MessageTrack {
   std::size_t publish = 0;  // an index into JobTrack::publishes
   std::uint32_t copy = 1;   // which publish of those that were stored; each queue has a message of it
   QueueId queue{};
-  std::vector<DeliveryTrack> deliveries;
+  RouteId route{};
+  SubscriberId subscriber{};
+  std::vector<DeliveryTrack> deliveries{};
+  bool has_detour = false;  // as in JobTrack, for its own deliveries
   EntryId gone = kNoEntry;  // settled, dead_lettered, dropped or lost_in_crash; kNoEntry: a broker holds it
 };
 
@@ -85,8 +99,9 @@ struct JobTrack {
   EntryId completed = kNoEntry;         // with which it had all the effects that it is to have
   std::vector<std::vector<EntryId>> repeats_of;  // the same for each effect by itself
   Standing standing;
-  bool has_detour = false;  // a condition, a scan, a compensation or a stored offset had a say
-  EntryId confirmed = kNoEntry;
+  bool has_detour = false;       // a condition, a scan, a compensation or a stored offset had a say
+  bool has_recovery = false;     // a scan has selected it, or an effect was undone
+  EntryId confirmed = kNoEntry;  // this and the next are never of a later message
   EntryId told_failed = kNoEntry;
 
   [[nodiscard]] std::size_t place_of(MessageId id) const;  // an index into messages
@@ -111,6 +126,17 @@ class Chronicle {
   [[nodiscard]] const Entry& operator[](EntryId id) const;
   [[nodiscard]] const Part& part_of(EntryId id) const;
   [[nodiscard]] std::span<const EntryId> entries_of(JobId job) const;  // of kNoJob: none
+  // The `attempt_started` among the entry's causes. For a crash, it is that of the handler between whose
+  // steps the process died. kNoEntry if there is none.
+  [[nodiscard]] EntryId attempt_behind(EntryId id) const;
+  // The handler that has the entry's delivery, or that runs the step at which a process crashed or published.
+  // Null if there is none.
+  [[nodiscard]] const BoardHandler* handler_at(EntryId id) const;
+  // The name of the entry's part. That of a worker has its handler: "orders (`place`)".
+  [[nodiscard]] std::string actor_of(EntryId id) const;
+  // The entry of the delivery or the publish after which the part crashed.
+  [[nodiscard]] const Entry& before_crash(EntryId crash) const;
+
   [[nodiscard]] JobTrack track(JobId job) const;
   [[nodiscard]] Standing standing_of(JobId job) const;
   // How many of the messages that came back with that partition_moved had an effect in that delivery.
@@ -151,7 +177,11 @@ class Chronicle {
 };
 
 // The consumer to which the delivery was sent. Entries name only the first 255 links, so on a larger board a
-// delivery that never arrived gets the broker's first consumer.
+// delivery that never arrived gets the queue's first consumer.
 PartId consumer_of(const Chronicle& chronicle, const DeliveryTrack& delivery);
+// The handler of that consumer which takes the delivery.
+const BoardHandler& handler_of(const Chronicle& chronicle, const DeliveryTrack& delivery);
+// The client settings of the link over which the delivery came.
+const ClientSettings& settings_of(const Chronicle& chronicle, const DeliveryTrack& delivery);
 
 }  // namespace ackboard

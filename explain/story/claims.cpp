@@ -18,8 +18,8 @@ What event_named(std::string_view name) {
       ->what;
 }
 
-const BoardStep* step_named(const Part& consumer, std::string_view name) {
-  for (const BoardStep& step : consumer.steps) {
+const BoardStep* step_named(const BoardHandler& handler, std::string_view name) {
+  for (const BoardStep& step : handler.steps) {
     if (step.kind->name == name) return &step;
   }
   return nullptr;
@@ -34,7 +34,7 @@ std::int64_t option_named(const BoardStep& step, std::string_view name) {
 
 // "for 5 min": how long the key lives that the delivery wrote with that step.
 std::string lifetime_words(const Chronicle& chronicle, const DeliveryTrack& writer, std::string_view name) {
-  const BoardStep& step = *step_named(chronicle.part_of(writer[What::attempt_started]), name);
+  const BoardStep& step = *step_named(handler_of(chronicle, writer), name);
   const Duration ttl{option_named(step, "ttl")};
   const bool has_timeout = timeout_of_worker(chronicle.part_of(writer[What::attempt_started])) < ttl;
   if (name == "claim" && option_named(step, "until_timeout") != 0 && has_timeout)
@@ -145,23 +145,22 @@ bool say_skipped_by_claim(StoryDraft& draft, const Chronicle& chronicle, const J
   const DeliveryTrack writer = writer_of_key(chronicle, found);
   const std::vector<DeliveryTrack>& all = track.message(skipped.message).deliveries;
   say_comebacks(draft, chronicle, {all.begin(), all.begin() + skipped.number - 1});
-  const bool is_own =
-      writer.job == track.job && track.message(writer.message).queue == track.message(skipped.message).queue;
+  const bool is_own = writer.job == track.job &&
+                      track.message(writer.message).subscriber == track.message(skipped.message).subscriber;
   const std::string& keeper = chronicle.part_of(found).name;
   if (!is_own) {
-    draft.clause().say(
-        "{1} had written the same key to {2} for {3}",
-        {chronicle.part_of(writer[What::attempt_started]).name, keeper, job_words(writer.job)});
+    draft.clause().say("{1} had written the same key to {2} for {3}",
+                       {chronicle.actor_of(writer[What::attempt_started]), keeper, job_words(writer.job)});
   } else if (chronicle[found].what == claim_events().busy) {
     say_claim_left(draft, chronicle, writer, found);
   } else {
     say_bad_end(draft, chronicle, writer, found);
     draft.clause().say("its key was marked as completed in {1} before the work was done", {keeper});
   }
-  const PartId consumer = chronicle[skipped[What::attempt_started]].part;
+  const EntryId started = skipped[What::attempt_started];
   draft.mention(found).clause().say(
-      phrase_at(chronicle.board(), consumer, later("{1} acknowledged and skipped a copy {2}")),
-      {chronicle.board().parts[index(consumer)].name, at_time(skipped[What::suppressed])});
+      phrase_at(chronicle.board(), chronicle[started], later("{1} acknowledged and skipped a copy {2}")),
+      {chronicle.actor_of(started), at_time(skipped[What::suppressed])});
   if (is_own) say_bad_end(draft, chronicle, writer);
   return true;
 }
@@ -181,7 +180,7 @@ void say_lost_lock(StoryDraft& draft, const Chronicle& chronicle, EntryId write)
   const DeliveryTrack writer = chronicle.track(chronicle[write].job).delivery(chronicle[write]);
   const EntryId claimed = writer[events.claimed];
   if (claimed == kNoEntry || claimed > write ||
-      step_named(chronicle.part_of(writer[What::attempt_started]), "claim")->key != KeyOf::entity)
+      step_named(handler_of(chronicle, writer), "claim")->key != KeyOf::entity)
     return;
   for (auto id = static_cast<std::uint32_t>(claimed); EntryId{id} < write; ++id) {
     const Entry& entry = chronicle[EntryId{id}];
@@ -201,7 +200,7 @@ void say_lost_lock(StoryDraft& draft, const Chronicle& chronicle, EntryId write)
 bool say_claim_let_through(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& first,
                            const DeliveryTrack& repeat, EntryId again) {
   const ClaimEvents& events = claim_events();
-  const BoardStep* const claim = step_named(chronicle.part_of(repeat[What::attempt_started]), "claim");
+  const BoardStep* const claim = step_named(handler_of(chronicle, repeat), "claim");
   // A mutex is not meant to remember a job, so the other steps explain the duplicate.
   const bool is_mutex = claim != nullptr && claim->kind->runs_at_end(*claim) && first.has(events.released);
   if (claim == nullptr || claim->key == KeyOf::entity || is_mutex) return false;

@@ -65,7 +65,7 @@ class Comeback {
   }
 
   void say_crash(EntryId crash) {
-    draft_.say("{1} crashed {2}", {chronicle_.part_of(crash).name, at_time(crash)});
+    draft_.say("{1} crashed {2}", {chronicle_.actor_of(crash), at_time(crash)});
     say_place_of_crash(crash);
   }
 
@@ -86,6 +86,12 @@ class Comeback {
   [[nodiscard]] const Part& consumer() const {
     return chronicle_.board().parts[index(consumer_of(chronicle_, delivery_))];
   }
+  [[nodiscard]] const BoardHandler& handler() const { return handler_of(chronicle_, delivery_); }
+  [[nodiscard]] std::string handler_name() const { return handler_words(chronicle_.board(), handler()); }
+  // "job 4", or "`reserve` of job 4".
+  [[nodiscard]] StoryPiece message_at(EntryId id) const {
+    return message_words(chronicle_.board(), chronicle_[id]);
+  }
   [[nodiscard]] bool is_webhook() const {
     return is_webhook_part(chronicle_.board(), chronicle_[(*this)[What::sent]].part);
   }
@@ -99,7 +105,7 @@ class Comeback {
     }
     if (chronicle_[cause].what == What::lease_ended || chronicle_[cause].what == What::returned) {
       draft_.say("{1} was requeued {2} with all later messages of its group",
-                 {job_words(chronicle_[cause].job), at_time(cause)});
+                 {message_at(cause), at_time(cause)});
       return;
     }
     if (chronicle_[cause].what == What::partition_moved)
@@ -109,13 +115,11 @@ class Comeback {
       if (failed != kNoEntry) return say_went_back(failed);
     }
     // Given back by its handler: what led to that is of the delivery, not of its connection.
-    if (has(What::failed) && chronicle_[chronicle_[delivery_.given_back()].cause].job == delivery_.job)
-      return say_failure();
+    if (has(What::failed) && is_of_it(chronicle_[cause])) return say_failure();
     const bool is_requeued_with_batch = has(What::marked) && chronicle_[cause].job == delivery_.job;
     if (const EntryId failed = is_requeued_with_batch ? failure_in_batch() : kNoEntry;
         chronicle_[failed].what == What::failed) {
-      draft_.say("its batch failed {1}, because {2} failed",
-                 {at_time(failed), job_words(chronicle_[failed].job)});
+      draft_.say("its batch failed {1}, because {2} failed", {at_time(failed), message_at(failed)});
     } else if (has(What::acknowledgment_lost)) {
       draft_.say("its <ack> was lost with its connection {1}", {at_time((*this)[What::acknowledgment_lost])});
     } else if (has(What::delivery_lost)) {
@@ -131,7 +135,14 @@ class Comeback {
            chronicle_[id].what != What::attempt_started)
       id = chronicle_[id].cause;
     if (chronicle_[id].what != What::failed && has(What::marked)) id = failure_in_batch();
-    return chronicle_[id].what == What::failed && chronicle_[id].job != delivery_.job ? id : kNoEntry;
+    return chronicle_[id].what == What::failed && !is_of_it(chronicle_[id]) ? id : kNoEntry;
+  }
+
+  // Whether the entry is about a copy of this delivery's message.
+  [[nodiscard]] bool is_of_it(const Entry& entry) const {
+    const Entry& sent = chronicle_[(*this)[What::sent]];
+    return entry.job == delivery_.job &&
+           (!chronicle_.board().has_services || (entry.route == sent.route && entry.queue == sent.queue));
   }
 
   // After this one was handled, and before its batch was over.
@@ -144,7 +155,7 @@ class Comeback {
   }
 
   void say_went_back(EntryId failed) {
-    const StoryPlace job = job_words(chronicle_[failed].job), when = at_time(failed);
+    const StoryPlace job = message_at(failed), when = at_time(failed);
     if (has(What::marked)) return void(draft_.say("its batch failed {1}, because {2} failed", {when, job}));
     draft_.say("{1} failed, so {2} rewound to that offset {3}", {job, chronicle_.part_of(failed).name, when});
   }
@@ -171,12 +182,12 @@ class Comeback {
     if (trouble == kNoEntry) {
       draft_.say(refused ? later("{1} timed out and <rejected it> {2}")
                          : later("{1} timed out and <requeued it> {2}"),
-                 {consumer().name, at_time(failed)});
+                 {handler_name(), at_time(failed)});
       return;
     }
     say_trouble(draft_, chronicle_, trouble, (*this)[What::attempt_started]);
     draft_.extend(refused ? later("{1}, so {2} <rejected it> {3}") : later("{1}, so {2} <requeued it> {3}"),
-                  {consumer().name, at_time(failed)});
+                  {handler_name(), at_time(failed)});
   }
 
   // A crash, or the crossing with which a connection was lost.
@@ -213,8 +224,8 @@ class Comeback {
   void say_lost_with(EntryId root) {
     const Entry& entry = chronicle_[root];
     const QueueKind* const queues = chronicle_.part_of(delivery_.given_back()).queue_kind;
-    const StoryPlace whose = entry.job == delivery_.job ? StoryPlace(ackboard::say("another delivery of it"))
-                                                        : StoryPlace(job_words(entry.job));
+    const StoryPlace whose =
+        is_of_it(entry) ? StoryPlace(ackboard::say("another delivery of it")) : StoryPlace(message_at(root));
     if (entry.what == What::given_up_on && chronicle_[entry.cause].what == What::sent &&
         chronicle_.board().params<BrokerParams>(entry.part).ack_timeout_cancels) {
       draft_.say("{1} cancelled its consumer {2}, because `ack_timeout` expired",
@@ -274,16 +285,16 @@ class Comeback {
 
   void say_place_of_crash(EntryId crash) {
     const Entry& entry = chronicle_[crash];
-    const Entry* at = entry.cause != kNoEntry ? &chronicle_[entry.cause] : nullptr;
+    const Entry* at = entry.cause != kNoEntry ? &chronicle_.before_crash(crash) : nullptr;
     const bool mine = at != nullptr && at->job == delivery_.job && at->message == delivery_.message &&
                       at->delivery == delivery_.number;
     if (mine) {
       draft_.extend("{1} {2}", {crash_place(chronicle_, entry)});
-    } else if (at != nullptr && at->job == delivery_.job) {
+    } else if (at != nullptr && is_of_it(*at)) {
       draft_.extend("{1} on another delivery of it");
       say_progress(kWithThisOne);
     } else if (at != nullptr && at->job != kNoJob) {
-      draft_.extend("{1} on {2}", {job_words(at->job)});
+      draft_.extend("{1} on {2}", {message_words(chronicle_.board(), *at)});
       say_progress(kWithThisOne);
     } else {
       say_progress(kWithIt);
@@ -292,8 +303,8 @@ class Comeback {
 
   void say_progress(const Progress& words) {
     if (is_stopped_by(root_of_loss())) {
-      const std::size_t step = delivery_.steps.current(consumer());
-      if (step < consumer().steps.size()) draft_.extend(words.during, {step_words(consumer(), step)});
+      const std::size_t step = delivery_.steps.current();
+      if (step < handler().steps.size()) draft_.extend(words.during, {step_words(handler(), step)});
     } else if (has(What::discarded)) {
       draft_.extend(has(What::received) ? words.buffered : words.travelling);
     } else if (has(What::attempt_ended) && !has(What::acknowledged)) {
@@ -324,8 +335,7 @@ class Comeback {
     const bool received = has(What::received) && (*this)[What::received] < end;
     const bool acknowledged = has(What::acknowledged) && (*this)[What::acknowledged] < end;
     if (const EntryId last = (*this)[What::renewal_ended]; last != kNoEntry && last < end) {
-      const Duration most =
-          std::any_cast<const ConsumerParams&>(consumer().params).max_renewal.value_or(kEndless);
+      const Duration most = settings_of(chronicle_, delivery_).max_renewal.value_or(kEndless);
       draft_.say("{1} stopped renewing {2}, after its `max_renewal` of {3}",
                  {consumer().drafted, at_time(last), exact_text(most)});
       draft_.extend("{1}, so its <lease> expired {2}", {at_time(end)});
@@ -382,8 +392,7 @@ class Comeback {
         return;
       }
       if (entry.what != What::failed) continue;
-      draft_.extend("{1}, because {2} failed {3} and with it the whole batch",
-                    {job_words(entry.job), at_time(id)});
+      draft_.extend("{1}, because {2} failed {3} and with it the whole batch", {message_at(id), at_time(id)});
       return;
     }
     draft_.extend("{1}, because its batch had not finished");
@@ -442,6 +451,7 @@ bool was_delayed(const Chronicle& chronicle, const DeliveryTrack& delivery) {
 void say_comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery) {
   draft.mention(delivery.given_back());
   Comeback(draft, chronicle, delivery, false).say();
+  name_message(draft, chronicle.board(), chronicle[delivery[What::sent]]);
 }
 
 void say_stop(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery) {

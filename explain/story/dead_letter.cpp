@@ -39,6 +39,7 @@ bool was_rolled_back(const Chronicle& chronicle, const JobTrack& track, std::siz
 }  // namespace
 
 void say_half_done(StoryDraft& draft, const Chronicle& chronicle, const JobTrack& track) {
+  if (chronicle.board().has_services) return say_end_state(draft, chronicle, track);
   const std::vector<Effect>& due = chronicle.board().effects_of(track.job);
   if (due.size() <= 2 || track.effects.empty() || track.completed != kNoEntry) return;
   std::vector<std::string> done, missing;
@@ -67,25 +68,32 @@ void say_dropped(StoryDraft& draft, const Chronicle& chronicle, const MessageTra
 }
 
 Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside) {
-  if (track.has_detour) return tell_detour_dead_letter(chronicle, track, set_aside);
+  const bool has_services = chronicle.board().has_services;
+  if (has_services ? needs_event_list(chronicle, track, {chronicle[set_aside].message}) : track.has_detour)
+    return tell_detour_dead_letter(chronicle, track, set_aside);
   StoryDraft draft(chronicle);
   const MessageTrack& message = track.message(chronicle[set_aside].message);
   const std::size_t tries = chronicle[set_aside].delivery;
   if (has_outstayed(chronicle, set_aside)) {
     draft.say("{1} was dead-lettered {2}", {job_words(track.job), at_time(set_aside)});
+    name_handler(draft, chronicle.board(), chronicle[set_aside]);
     say_outstayed(draft.clause(), chronicle, set_aside, kNoEntry);
   } else {
     draft.say(
         phrase_at(chronicle.board(), chronicle[set_aside].part, later("{1} was dead-lettered {2} after {3}")),
         {job_words(track.job), at_time(set_aside), nth_try(chronicle.terms(), tries)});
+    name_handler(draft, chronicle.board(), chronicle[set_aside]);
   }
   const std::size_t before = publish_before(chronicle, track, message.publish);
   if (track.messages.size() > 1 && before != message.publish)
     say_published_again(draft, chronicle, track, message.publish, before);
   say_comebacks(draft, chronicle, message.deliveries);
   say_blocking_claim(draft, chronicle, message);
-  if (track.effects.empty()) say_late_losses(draft, chronicle, message.deliveries);
-  if (track.effects.empty()) return draft.finish(StoryKind::dead_lettered, set_aside);
+  if (track.effects.empty() || has_services) {
+    say_late_losses(draft, chronicle, message.deliveries);
+    say_half_done(draft, chronicle, track);
+    return draft.finish(StoryKind::dead_lettered, set_aside);
+  }
   const EntryId effect = track.effects.front();
   draft.clause("{1}, though {2}")
       .say(effect < set_aside ? later("it had been {1} {2}") : later("it was still {1} {2}"),

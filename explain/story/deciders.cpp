@@ -9,13 +9,18 @@ namespace {
 
 // Or never will.
 bool has_arrived(What what) {
-  return what == What::stored || what == What::refused || what == What::publish_lost;
+  return what == What::stored || what == What::refused || what == What::publish_lost ||
+         what == What::not_subscribed;
 }
 
 }  // namespace
 
-Deciders::Deciders(const Chronicle& chronicle) : chronicle_(chronicle) {
-  for (std::uint32_t job = 0; job < chronicle.board().jobs; ++job) read(JobId{job});
+Deciders::Deciders(const Chronicle& chronicle, std::string_view producer) : chronicle_(chronicle) {
+  const Board& board = chronicle.board();
+  const std::optional<PartId> only = producer.empty() ? std::nullopt : board.find_part(producer);
+  for (std::uint32_t job = 0; job < board.jobs; ++job) {
+    if (!only || &board.users_of(JobId{job}) == &board.parts[index(*only)]) read(JobId{job});
+  }
   if (!never_applied) never_applied = poisoned_;
 }
 
@@ -34,9 +39,10 @@ void Deciders::read(JobId job) {
   for (const EntryId id : chronicle_.entries_of(job)) {
     const Entry& entry = chronicle_[id];
     if (entry.what == What::published && published == kNoEntry) published = id;
-    if (entry.what == What::told_failed) failed = id;
+    const bool is_later_message = chronicle_.part_of(id).follows != kNoPart;
+    if (entry.what == What::told_failed && !is_later_message) failed = id;
     if (entry.what == What::dead_lettered) dead_letter = id;
-    is_confirmed = is_confirmed || entry.what == What::confirmed || entry.what == What::told_failed;
+    is_confirmed = is_confirmed || failed != kNoEntry || (entry.what == What::confirmed && !is_later_message);
     under_way += int{entry.what == What::published} - int{has_arrived(entry.what)};
     deliveries += std::uint32_t{entry.what == What::sent};
     if (removes_message(entry.what) && (!last_gone || last_gone_ < id)) {
@@ -57,6 +63,8 @@ void Deciders::read(JobId job) {
     most_deliveries_ = deliveries;
     repeated = job;
   }
+  if (applied == kNoEntry && standing.end().is_applied && !may_come && failed == kNoEntry)
+    return;  // its case has no effect
   if (applied == kNoEntry) {
     if (standing.is_undone() && !undone) undone = job;
     if (standing.is_declined() && !declined) declined = job;

@@ -12,7 +12,8 @@ namespace ackboard {
 // The jobs of a run by what became of them, as far as a goal is decided by one of them.
 class Deciders {
  public:
-  explicit Deciders(const Chronicle& chronicle);
+  // If `producer` names one, only its jobs count.
+  explicit Deciders(const Chronicle& chronicle, std::string_view producer = {});
 
   // Nothing where there is no such job. unconfirmed: a publish of it may still come, or arrive. out_of_order:
   // applied later than `overtaker`, which was published later.

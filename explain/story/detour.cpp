@@ -9,6 +9,7 @@
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/trouble.hpp"
+#include "explain/story/webhook.hpp"
 #include "io/text/say.hpp"
 #include "sim/parts/scheduler.hpp"
 
@@ -23,13 +24,30 @@ void add_mistake(Mistake mistake, StoryHarm& harm, std::string& sentence) {
   harm.evidence = std::move(mistake.evidence);
 }
 
+// The last write before `again` that applied or undid the same effect. kNoEntry if there is none.
+EntryId last_alike_write(const Chronicle& chronicle, EntryId again) {
+  const Entry& entry = chronicle[again];
+  EntryId last = kNoEntry;
+  for (const EntryId id : chronicle.entries_of(entry.job)) {
+    const What what = chronicle[id].what;
+    const bool is_alike = entry.what == What::undone_again
+                              ? what == What::undone
+                              : what == What::applied || what == What::applied_again;
+    if (id < again && is_alike && chronicle[id].detail == entry.detail) last = id;
+  }
+  return last;
+}
+
 class Detour {
  public:
-  Detour(const Chronicle& chronicle, const JobTrack& track)
-      : draft(chronicle),
+  // Keeps the references. If there are `messages`, it tells only their events.
+  Detour(StoryDraft& draft, const Chronicle& chronicle, const JobTrack& track, MessageSet messages = {})
+      : draft_(draft),
         chronicle_(chronicle),
+        board_(chronicle.board()),
         track_(track),
-        effects_(chronicle.board().effects_of(track.job)) {}
+        effects_(board_.effects_of(track.job)),
+        messages_(std::move(messages)) {}
 
   // Adds a clause for each deciding event before `end`. Of events that read alike it tells the first.
   void say_events(EntryId end = Road::kAtTheEnd) {
@@ -40,23 +58,24 @@ class Detour {
     for (auto at = entries.begin(); at != last; ++at) {
       if (at - entries.begin() == kEntriesAtEachEnd && last - at > kEntriesAtEachEnd)
         at = last - kEntriesAtEachEnd;
+      if (!is_wanted(*at)) continue;
       StoryDraft clause(chronicle_);
-      say_event(clause, *at);
-      const std::string outline = clause.outline();
-      if (outline.empty() || draft.tells(clause.first_time())) continue;
-      if (told.insert(outline).second) draft.clause().say("{1}", {clause});
-      draft.mention_all(clause);
+      if (!board_.has_services || !say_event_of_service(clause, *at)) say_event(clause, *at);
+      if (clause.outline().empty() || draft_.tells(clause.first_time())) continue;
+      if (!names_handler(clause, *at)) name_message(clause, board_, chronicle_[*at]);
+      if (told.insert(clause.outline()).second) draft_.clause().say("{1}", {clause});
+      draft_.mention_all(clause);
     }
   }
 
   void say_end() {
     const JobEnd& end = track_.standing.end();
     if (end.outcome && end.missing.none())
-      return void(draft.clause("{1}; in the end {2}")
+      return void(draft_.clause("{1}; in the end {2}")
                       .say("it has the outcome `{1}`", {chronicle_.board().outcomes[*end.outcome].name}));
-    if (end.is_undone) draft.clause("{1}; in the end {2}").say("all its effects were undone");
+    if (end.is_undone) draft_.clause("{1}; in the end {2}").say("all its effects were undone");
     if (!end.is_undone && lacks_some())
-      draft.clause("{1}; in the end {2}").say("it has {1}, but lacks {2}", {names(true), names(false)});
+      draft_.clause("{1}; in the end {2}").say("it has {1}, but lacks {2}", {names(true), names(false)});
   }
 
   [[nodiscard]] bool lacks_some() const {
@@ -73,13 +92,123 @@ class Detour {
     return effect_list(chronicle_.board(), track_.job, stands ? present : lacking);
   }
 
-  StoryDraft draft;
-
  private:
+  // A scan belongs to no message, but may have made any of them.
+  [[nodiscard]] bool is_wanted(EntryId id) const {
+    if (messages_.empty() || chronicle_.part_of(id).role == Role::scheduler) return true;
+    if (messages_.contains(message_behind(chronicle_, id))) return true;
+    const Entry& entry = chronicle_[id];
+    return entry.message == kNoMessage && has_route(entry) && is_wanted_route(entry.route);
+  }
+
+  [[nodiscard]] bool is_wanted_route(RouteId route) const {
+    return std::ranges::any_of(messages_, [&](MessageId id) { return track_.message(id).route == route; });
+  }
+
+  [[nodiscard]] bool names_handler(const StoryDraft& clause, EntryId id) const {
+    const BoardHandler* const handler = board_.has_services ? chronicle_.handler_at(id) : nullptr;
+    return handler != nullptr && !handler->name().empty() &&
+           clause.outline().contains(with_handler("", handler));
+  }
+
+  // Several handlers work on one job, so these clauses say which one acted. Returns false if the event has
+  // its usual words.
+  bool say_event_of_service(StoryDraft& clause, EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    const auto by_handler = [&](const char* words, const std::string& what = {}) {
+      clause.say(words, {handler_words(board_, *chronicle_.handler_at(id)), at_time(id), what});
+      return true;
+    };
+    const auto effect = [&] -> const Effect& { return effects_[entry.detail]; };
+    switch (entry.what) {
+      case What::applied:
+      case What::rewritten:
+        if (effect().is_status) return by_handler(later("{1} set the status to `{3}` {2}"), effect().name);
+        if (entry.what == What::rewritten || chronicle_[entry.cause].what == What::waived) return false;
+        [[fallthrough]];
+      case What::applied_again:
+        return by_handler(id == track_.repeats_of[entry.detail].front()
+                              ? later("{1} applied `{3}` {2}")
+                              : later("{1} applied `{3}` again {2}"),
+                          effect().name);
+      case What::undone:
+        return by_handler(later("{1} undid `{3}` {2}"), effect().name);
+      case What::status_unmatched:
+        return by_handler(later("the guard of {1} found the status `{3}` {2} and stopped it"), effect().name);
+      case What::suppressed:
+        if (chronicle_[entry.cause].what == What::status_unmatched || is_behind_later_offset(entry))
+          return false;
+        return by_handler(later("{1} skipped it as a duplicate {2}"));
+      case What::acknowledged:
+        say_vain_acknowledgment(clause, id);
+        return true;
+      case What::published:
+        return say_publish_of_service(clause, id);
+      case What::delay_ended:
+        if (messages_.empty() || messages_.contains(parent_of(chronicle_, track_, entry.message)))
+          clause.say("the delay of {1} ended {2}",
+                     {topic_of(board_, entry).empty() ? say("its message") : topic_words(board_, entry.route),
+                      at_time(id)});
+        return true;
+      case What::condition_met:
+      case What::step_skipped:
+        // A branch of its case is the job's usual course. Only a test that skips a step has changed it.
+        return tests_case(*chronicle_.handler_at(id), entry) ||
+               (entry.what == What::condition_met && has_skipped(entry));
+      case What::failed:
+        return trouble_behind(chronicle_, id) == kNoEntry && by_handler(later("{1} failed {2}"));
+      default:
+        return false;
+    }
+  }
+
+  // Whether another condition of the same step has skipped it in this delivery.
+  [[nodiscard]] bool has_skipped(const Entry& met) const {
+    return std::ranges::any_of(chronicle_.entries_of(track_.job), [&](EntryId id) {
+      const Entry& each = chronicle_[id];
+      return each.what == What::step_skipped && each.message == met.message &&
+             each.delivery == met.delivery && guarded_place(each.detail) == guarded_place(met.detail);
+    });
+  }
+
+  // Says nothing if the handler has done its work.
+  void say_vain_acknowledgment(StoryDraft& clause, EntryId id) const {
+    const DeliveryTrack& delivery = track_.delivery(chronicle_[id]);
+    const EntryId end = delivery[delivery.has(What::failed) ? What::failed : What::attempt_stopped];
+    const std::span<const BoardStep> steps = handler_of(chronicle_, delivery).handler();
+    const bool is_early = end > id && !steps.empty() && steps.back().role != StepRole::acknowledges;
+    if (!is_early && (end == kNoEntry || end > id || delivery.has(What::giving_up))) return;
+    const char* const words =
+        is_early ? later("{1} <acked it> {2} before its work was done") : later("{1} <acked it> anyway {2}");
+    clause.say(phrase_at(board_, chronicle_[id], words), {chronicle_.actor_of(id), at_time(id)});
+  }
+
+  // A first publish is told only if it is a later message, or if it links two of the story's messages.
+  bool say_publish_of_service(StoryDraft& clause, EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    const Part& part = chronicle_.part_of(id);
+    const bool is_link = messages_.contains(message_behind(chronicle_, id)) && is_wanted_route(entry.route);
+    const bool is_told = entry.delivery > 1 || is_link || part.follows != kNoPart;
+    if (!is_told || part.role == Role::scheduler || chronicle_[entry.cause].what == What::asked_again)
+      return true;
+    const std::string topic = topic_words(board_, entry.route);
+    if (topic.empty()) {
+      clause.say(entry.delivery > 1 ? later("{1} published it again {2}") : later("{1} published it {2}"),
+                 {chronicle_.actor_of(id), at_time(id)});
+    } else {
+      clause.say(is_request_route(board_, entry.route) ? later("{1} sent the request {2} {3}")
+                 : entry.delivery > 1                  ? later("{1} published {2} again {3}")
+                                                       : later("{1} published {2} {3}"),
+                 {chronicle_.actor_of(id), topic, at_time(id)});
+    }
+    return true;
+  }
   void say_event(StoryDraft& clause, EntryId id) const {
     const Entry& entry = chronicle_[id];
     const Part& part = chronicle_.part_of(id);
-    const auto by_part = [&](const char* words) { clause.say(words, {part.name, at_time(id)}); };
+    const auto by_part = [&](const char* words) {
+      clause.say(words, {chronicle_.actor_of(id), at_time(id)});
+    };
     const auto of_effect = [&](const char* words) {
       clause.say(words, {effects_[entry.detail].name, at_time(id)});
     };
@@ -136,7 +265,7 @@ class Detour {
       case What::lost_in_crash:
       case What::ignored:
       case What::unrouted:
-        return by_part(later("{1} dropped it {2}"));
+        return by_part(part.sends_requests() ? later("{1} gave up {2}") : later("{1} dropped it {2}"));
       default:
         return say_fault(clause, id);
     }
@@ -144,7 +273,7 @@ class Detour {
 
   [[nodiscard]] bool is_behind_later_offset(const Entry& skipped) const {
     const DeliveryTrack& own = track_.delivery(skipped);
-    const std::vector<BoardStep>& steps = chronicle_.board().parts[index(skipped.part)].steps;
+    const std::vector<BoardStep>& steps = handler_of(chronicle_, own).steps;
     const std::vector<DeliveryTrack>& all = track_.message(skipped.message).deliveries;
     return !own.has(What::offset_stored) &&
            std::any_of(steps.begin(), steps.end(),
@@ -172,27 +301,38 @@ class Detour {
 
   void say_condition(StoryDraft& clause, EntryId id) const {
     const Entry& entry = chronicle_[id];
-    const Part& worker = chronicle_.board().parts[index(consumer_of(chronicle_, track_.delivery(entry)))];
+    const BoardHandler& handler = handler_of(chronicle_, track_.delivery(entry));
     const bool is_copy =
         chronicle_[track_.publishes[track_.message(entry.message).publish].published].delivery > 1 ||
         entry.delivery > 1;
-    clause.say("{1} {2} {3}", {worker.name, condition_words(chronicle_, track_, entry), at_time(id)});
-    if (entry.what == What::step_skipped)
-      clause.extend("{1} and skipped {2}", {step_words(worker, guarded_place(entry.detail))});
+    clause.say("{1} {2} {3}",
+               {handler_words(board_, handler), condition_words(chronicle_, track_, entry), at_time(id)});
+    if (entry.what == What::step_skipped) {
+      const std::size_t step = guarded_place(entry.detail);
+      clause.extend("{1} and skipped {2}",
+                    {board_.has_services ? step_name_of(board_, entry.job, handler.steps[step])
+                                         : step_words(handler, step)});
+    }
     if (entry.what == What::condition_met && is_copy) clause.extend("{1} for a later delivery");
   }
 
+  StoryDraft& draft_;
   const Chronicle& chronicle_;
+  const Board& board_;
   const JobTrack& track_;
   const std::vector<Effect>& effects_;
+  MessageSet messages_;
 };
 
 }  // namespace
 
 std::string condition_words(const Chronicle& chronicle, const JobTrack& track, const Entry& entry) {
   const Board& board = chronicle.board();
-  const BoardStep& step =
-      board.parts[index(consumer_of(chronicle, track.delivery(entry)))].steps[condition_place(entry.detail)];
+  const BoardStep& step = handler_of(chronicle, track.delivery(entry)).steps[condition_place(entry.detail)];
+  if (step.condition.on == Condition::On::job_case) {
+    const std::string& own = end_rules_of(board, entry.job).job_case;
+    return own.empty() ? say("saw a job without a case") : say("saw the case `{1}`", {own});
+  }
   const bool is_true = (entry.what == What::condition_met) == step.condition.wants;
   if (step.condition.on == Condition::On::redelivered)
     return is_true ? say("saw a redelivery") : say("saw a first delivery");
@@ -206,6 +346,32 @@ std::string condition_words(const Chronicle& chronicle, const JobTrack& track, c
   return is_true ? say("found `{1}` committed", {name}) : say("did not find `{1}`", {name});
 }
 
+void say_events_of(StoryDraft& draft, const Chronicle& chronicle, const JobTrack& track,
+                   const MessageSet& messages, EntryId end) {
+  Detour(draft, chronicle, track, messages).say_events(end);
+}
+
+void say_end_state(StoryDraft& draft, const Chronicle& chronicle, const JobTrack& track) {
+  Detour(draft, chronicle, track).say_end();
+}
+
+void say_never_stored(StoryDraft& draft, const Chronicle& chronicle, const JobTrack& track, RouteId route) {
+  const Board& board = chronicle.board();
+  const std::string topic = topic_words(board, route);
+  const PartId broker = board.routes[index(route)].broker;
+  const auto route_of = [&](const PublishTrack& each) { return chronicle[each.published].route; };
+  const bool was_published = std::ranges::contains(track.publishes, route, route_of);
+  if (topic.empty()) {
+    draft.clause().say(
+        was_published ? later("it was never stored in {1}") : later("it was never published to {1}"),
+        {board.parts[index(broker)].name});
+  } else {
+    draft.clause().say(
+        was_published ? later("{1} was never stored in {2}") : later("{1} was never published"),
+        {topic, broker_words(board, broker)});
+  }
+}
+
 bool was_applied_before(const JobTrack& track, std::size_t effect, EntryId end) {
   return effect < track.repeats_of.size() && !track.repeats_of[effect].empty() &&
          track.repeats_of[effect].front() < end;
@@ -215,14 +381,21 @@ Story tell_detour_duplicate(const Chronicle& chronicle, const JobTrack& track, E
   const Entry& entry = chronicle[again];
   const bool is_undo = entry.what == What::undone_again;
   const bool was_applied = was_applied_before(track, entry.detail, again);
-  Detour detour(chronicle, track);
-  detour.draft.say(
+  const EntryId rival = last_alike_write(chronicle, again);
+  const bool follows_chain = chronicle.board().has_services && !track.has_recovery;
+  StoryDraft draft(chronicle);
+  Detour detour(draft, chronicle, track,
+                follows_chain ? messages_between(chronicle, track, rival, again) : MessageSet());
+  draft.say(
       !is_undo      ? later("{1} had `{2}` applied again {3}")
       : was_applied ? later("{1} had `{2}` undone again {3}")
                     : later("{1} had `{2}` undone {3} without having it"),
       {job_words(track.job), chronicle.board().effects_of(track.job)[entry.detail].name, at_time(again)});
+  const BoardHandler& handler = handler_of(chronicle, track.delivery(entry));
+  if (chronicle.board().has_services)
+    draft.extend("{1} by {2}", {drafted_handler_words(chronicle.board(), handler)});
   detour.say_events(again);
-  const std::vector<BoardStep>& steps = chronicle.part_of(track.delivery(entry)[What::attempt_started]).steps;
+  const std::vector<BoardStep>& steps = handler.steps;
   const auto calls_with = [&](KeyOf key) {
     return std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
       return step.role == StepRole::calls && step.effect == entry.detail && step.undoes == is_undo &&
@@ -231,89 +404,97 @@ Story tell_detour_duplicate(const Chronicle& chronicle, const JobTrack& track, E
   };
   const bool lacks_key = calls_with(KeyOf::none);
   if (was_applied && lacks_key)
-    detour.draft.clause().say("the request to {1} had no idempotency key", {chronicle.part_of(again).name});
+    draft.clause().say("the request to {1} had no idempotency key", {chronicle.part_of(again).name});
   const bool has_own_offset =
       track.delivery(entry).has(What::offset_stored) && track.message(entry.message).copy > 1;
-  if (has_own_offset) detour.draft.clause().say("that copy had an offset of its own");
-  Story story = detour.draft.finish(StoryKind::duplicate, again);
+  if (has_own_offset) draft.clause().say("that copy had an offset of its own");
+  Story story = draft.finish(StoryKind::duplicate, again);
   if (!(was_applied && lacks_key) && !has_own_offset) story.harm.reason.clear();
   if (was_applied && (calls_with(KeyOf::fresh) || calls_with(KeyOf::per_call)))
     story.harm.reason = say("its idempotency key was new");
-  for (const EntryId id : chronicle.entries_of(track.job)) {
-    const What what = chronicle[id].what;
-    const bool is_alike =
-        is_undo ? what == What::undone : what == What::applied || what == What::applied_again;
-    if (id < again && is_alike && chronicle[id].detail == entry.detail) story.harm.rival = id;
-  }
+  story.harm.rival = rival;
   if (story.harm.reason.empty())
     add_mistake(mistake_behind_duplicate(chronicle, track, story.harm.rival, again), story.harm,
                 story.sentence);
   return story;
 }
 
-Story tell_detour_loss(const Chronicle& chronicle, const JobTrack& track, std::size_t effect) {
-  Detour detour(chronicle, track);
-  detour.draft.say(
-      "{1} lost its {2}",
-      {job_words(track.job), say("effect `{1}`", {chronicle.board().effects_of(track.job)[effect].name})});
+Story tell_detour_loss(const Chronicle& chronicle, const JobTrack& track, std::size_t effect,
+                       const ChainEnd& end) {
+  const std::vector<Effect>& effects = chronicle.board().effects_of(track.job);
+  StoryDraft draft(chronicle);
+  Detour detour(draft, chronicle, track, track.has_recovery ? MessageSet() : end.messages);
+  effects.empty()
+      ? draft.say("{1} was lost", {job_words(track.job)})
+      : draft.say("{1} lost its {2}", {job_words(track.job), say("effect `{1}`", {effects[effect].name})});
+  for (const RouteId route : end.next) say_never_stored(draft, chronicle, track, route);
   detour.say_events();
   detour.say_end();
-  Story story = detour.draft.finish(StoryKind::lost_write, chronicle.entries_of(track.job).back());
+  EntryId last =
+      end.messages.empty() || track.has_recovery ? chronicle.entries_of(track.job).back() : kNoEntry;
+  for (const MessageId id : end.messages) last = std::max(last, track.message(id).gone);
+  Story story = draft.finish(StoryKind::lost_write, last);
   story.harm.reason.clear();  // the last clause is only the last event
   add_mistake(mistake_behind_end(chronicle, track), story.harm, story.sentence);
   return story;
 }
 
 Story tell_detour_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside) {
-  Detour detour(chronicle, track);
-  detour.draft.say("{1} was dead-lettered {2} after {3}",
-                   {job_words(track.job), at_time(set_aside),
-                    nth_try(chronicle.terms(), std::max(chronicle[set_aside].delivery, 1U))});
+  const bool follows_chain = chronicle.board().has_services && !track.has_recovery;
+  StoryDraft draft(chronicle);
+  Detour detour(draft, chronicle, track,
+                follows_chain ? MessageSet{chronicle[set_aside].message} : MessageSet());
+  draft.say("{1} was dead-lettered {2} after {3}",
+            {job_words(track.job), at_time(set_aside),
+             nth_try(chronicle.terms(), std::max(chronicle[set_aside].delivery, 1U))});
+  name_handler(draft, chronicle.board(), chronicle[set_aside]);
   detour.say_events(set_aside);
   detour.say_end();
-  return detour.draft.finish(StoryKind::dead_lettered, set_aside);
+  return draft.finish(StoryKind::dead_lettered, set_aside);
 }
 
 Cause tell_detour(const Chronicle& chronicle, const JobTrack& track) {
-  Detour detour(chronicle, track);
+  StoryDraft draft(chronicle);
+  Detour detour(draft, chronicle, track);
   const Board& board = chronicle.board();
   const Standing& standing = track.standing;
   const JobEnd& end = standing.end();
   const StoryPlace job = job_words(track.job);
   if (track.completed != kNoEntry) {
-    detour.draft.say("{1} has all its effects", {job});
+    draft.say("{1} has all its effects", {job});
   } else if (end.outcome && !end.is_applied && !end.is_partial) {
-    detour.draft.say("{1} has the outcome `{2}`", {job, board.outcomes[*end.outcome].name});
+    draft.say("{1} has the outcome `{2}`", {job, board.outcomes[*end.outcome].name});
   } else if (end.not_undone.any()) {
-    detour.draft.say(board.has_statuses ? later("{1} still has {2}, which its handler had to undo")
-                                        : later("{1} still has {2}, which a scheduled handler had to undo"),
-                     {job, effect_list(board, track.job, end.not_undone)});
+    draft.say(board.has_statuses ? later("{1} still has {2}, which its handler had to undo")
+                                 : later("{1} still has {2}, which a scheduled handler had to undo"),
+              {job, effect_list(board, track.job, end.not_undone)});
   } else if (end.is_undone && end.missing.any()) {
-    detour.draft.say("{1} was undone, but lacks {2}", {job, detour.names(false)});
+    draft.say("{1} was undone, but lacks {2}", {job, detour.names(false)});
   } else if (detour.lacks_some()) {
-    detour.draft.say("{1} has {2}, but lacks {3}", {job, detour.names(true), detour.names(false)});
+    draft.say("{1} has {2}, but lacks {3}", {job, detour.names(true), detour.names(false)});
   } else {
-    detour.draft.say(standing.is_undone()     ? later("{1} was undone")
-                     : standing.is_declined() ? later("{1} was declined")
-                                              : later("{1} has no effect"),
-                     {job});
+    draft.say(standing.is_undone()     ? later("{1} was undone")
+              : standing.is_declined() ? later("{1} was declined")
+                                       : later("{1} has no effect"),
+              {job});
   }
-  return tell_detour(chronicle, track, detour.draft);
+  return tell_detour(chronicle, track, draft);
 }
 
 Cause tell_detour(const Chronicle& chronicle, const JobTrack& track, const StoryDraft& head) {
-  Detour detour(chronicle, track);
-  detour.draft.say("{1}", {head});
-  StoryHarm harm = detour.draft.harm(StoryHarm::Kind::end_state, track.job);
+  StoryDraft draft(chronicle);
+  Detour detour(draft, chronicle, track);
+  draft.say("{1}", {head});
+  StoryHarm harm = draft.harm(StoryHarm::Kind::end_state, track.job);
   detour.say_events();
   const EntryId last = chronicle.entries_of(track.job).back();
   if (const PartId scheduler = awaited_scheduler(chronicle, track);
       scheduler != kNoPart && chronicle[last].what != What::scans_futile) {
     harm.reason =
         say("the run ended before the next scan of {1}", {chronicle.board().parts[index(scheduler)].drafted});
-    detour.draft.clause().say("{1}", {harm.reason});
+    draft.clause().say("{1}", {harm.reason});
   }
-  Cause cause{detour.draft.sentence(), detour.draft.mention(last).entries(), last, harm};
+  Cause cause{draft.sentence(), draft.mention(last).entries(), last, harm};
   add_mistake(mistake_behind_end(chronicle, track), cause.harm, cause.sentence);
   return cause;
 }
@@ -324,7 +505,7 @@ PartId awaited_scheduler(const Chronicle& chronicle, const JobTrack& track) {
     const auto& params = board.params<SchedulerParams>(id);
     const EntryId up = chronicle.last_event(What::restarted, id, kNoEntry, Road::kAtTheEnd);
     if (chronicle.last_event(What::crashed, id, up, Road::kAtTheEnd) != kNoEntry ||
-        board.origin_of(board.parts[index(id)]) != board.origin_of(board.users_of(track.job)))
+        board.parts[index(id)].group != board.users_of(track.job).group)
       continue;
     const bool has_needed =
         params.needed == BoardStep::kNoRequirement || track.standing.stands(params.needed);

@@ -64,6 +64,30 @@ StoryPiece writer_words(const Chronicle& chronicle, EntryId write, EntryId other
 
 std::string job_text(JobId job) { return say("job {1}", {job_number(job)}); }
 
+StoryPiece message_words(const Board& board, const Entry& entry) {
+  StoryPiece piece = job_words(entry.job);
+  if (!topic_of(board, entry).empty())
+    piece.text = say("{1} of {2}", {topic_words(board, entry.route), piece.text});
+  return piece;
+}
+
+std::string message_text(const Board& board, const Entry& entry) {
+  return fill_places(message_words(board, entry).text, {job_number(entry.job)});
+}
+
+void name_message(StoryDraft& draft, const Board& board, const Entry& entry) {
+  if (topic_of(board, entry).empty()) return;
+  const std::string topic = topic_words(board, entry.route);
+  if (draft.outline().contains(topic)) return;
+  draft.extend(is_request_route(board, entry.route) ? later("{1} (request {2})") : later("{1} (message {2})"),
+               {topic});
+}
+
+void name_handler(StoryDraft& draft, const Board& board, const Entry& entry) {
+  if (board.has_services)
+    draft.extend("{1} for {2}", {drafted_handler_words(board, *board.handler_at(entry))});
+}
+
 void StoryDraft::put_piece(StoryPiece piece) {
   Clause& clause = clauses_.back();
   const bool has_blank = !clause.pieces.empty() && clause.pieces.back().text.ends_with(' ');
@@ -252,9 +276,11 @@ StoryHarm StoryDraft::harm(StoryHarm::Kind kind, JobId job) const {
 namespace {
 
 std::string the_only(const Board& board, PartId part, Role role, std::string_view words) {
-  const auto others = std::count_if(board.parts.begin(), board.parts.end(),
-                                    [role](const Part& each) { return each.role == role; });
-  return others == 1 ? say(words) : board.parts[index(part)].name;
+  const auto others = std::ranges::count_if(
+      board.parts, [role](const Part& each) { return each.role == role && !each.sends_requests(); });
+  return others == 1 && (part == kNoPart || !board.parts[index(part)].sends_requests())
+             ? say(words)
+             : board.parts[index(part)].name;
 }
 
 // Whose they are is said of the first of two steps alone.
@@ -295,11 +321,11 @@ std::string after_handling(const ProductTerms& terms, const Part& part, Handled 
   return say("right after something had arrived");
 }
 
-std::string between_steps(const Part& part, std::size_t finished_steps, JobId of) {
-  const bool ends = finished_steps >= part.steps.size() || finished_steps == part.handler_steps;
-  const std::string next = ends ? "" : step_words(part, finished_steps);
+std::string between_steps(const BoardHandler& handler, std::size_t finished_steps, JobId of) {
+  const bool ends = finished_steps >= handler.steps.size() || finished_steps == handler.handler_steps;
+  const std::string next = ends ? "" : step_words(handler, finished_steps);
   if (finished_steps == 0) return ends ? "" : say("before {1}", {of_whom(next, of)});
-  const std::string last = of_whom(step_words(part, finished_steps - 1), of);
+  const std::string last = of_whom(step_words(handler, finished_steps - 1), of);
   return ends ? say("after {1}", {last}) : say("after {1} and before {2}", {last, next});
 }
 
@@ -417,15 +443,16 @@ std::string done_words(const Chronicle& chronicle, EntryId applied) {
   return say(effect.done) + (is_named ? " (`" + effect.name + "`)" : "");
 }
 
-std::string step_words(const Part& part, std::size_t step) {
-  if (part.steps[step].role == StepRole::tests)
-    return say("the condition of {1}", {step_words(part, part.steps[step].condition.guards)});
-  const StepKind* kind = part.steps[step].kind;
+std::string step_words(const BoardHandler& handler, std::size_t step) {
+  const std::vector<BoardStep>& steps = handler.steps;
+  if (steps[step].role == StepRole::tests)
+    return say("the condition of {1}", {step_words(handler, steps[step].condition.guards)});
+  const StepKind* kind = steps[step].kind;
   std::size_t alike = 0, place = 0;
-  const bool is_giving_up = step >= part.handler_steps;
-  for (std::size_t at = 0; at < part.steps.size(); ++at) {
-    if ((at >= part.handler_steps) != is_giving_up) continue;
-    alike += std::size_t{part.steps[at].kind == kind};
+  const bool is_giving_up = step >= handler.handler_steps;
+  for (std::size_t at = 0; at < steps.size(); ++at) {
+    if ((at >= handler.handler_steps) != is_giving_up) continue;
+    alike += std::size_t{steps[at].kind == kind};
     if (at == step) place = alike;
   }
   const std::string words =
@@ -435,6 +462,10 @@ std::string step_words(const Part& part, std::size_t step) {
 
 std::string step_name_of(const Board& board, JobId job, const BoardStep& step) {
   if (step.role == StepRole::tests) return say("a step's condition");
+  if (step.role == StepRole::publishes && step.destination != kNoDestination) {
+    const std::string topic = topic_words(board, board.destinations[index(step.destination)].route);
+    if (!topic.empty()) return say("the publish of {1}", {topic});
+  }
   const bool is_named = has_effect(step.role) && !step.undoes;
   return say("step `{1}`",
              {is_named ? std::string_view(board.effects_of(job)[step.effect].name) : step.kind->name});
@@ -448,9 +479,12 @@ std::string crash_place(const Chronicle& chronicle, const Entry& crash, JobId of
                           of);
   const std::size_t step = (crash.detail - 1U) / 2;
   const bool after = (crash.detail - 1U) % 2 == 1;
-  if (step == part.handler_steps && !after && part.compensates())
+  const BoardHandler* handler = chronicle.handler_at(chronicle.attempt_behind(crash.cause));
+  if (handler == nullptr) handler = chronicle.handler_at(crash.cause);
+  if (handler == nullptr) return {};
+  if (step == handler->handler_steps && !after && handler->compensates())
     return say("before {1}", {of_whom("`on_giving_up`", of)});
-  return between_steps(part, step + std::size_t{after}, of);
+  return between_steps(*handler, step + std::size_t{after}, of);
 }
 
 }  // namespace ackboard

@@ -59,6 +59,10 @@ StoryPiece job_with_producer(const Board& board, JobId job);
 StoryPiece writer_words(const Chronicle& chronicle, EntryId write, EntryId other, bool is_second = false);
 std::string job_text(JobId job);  // "job 4"
 
+// "`reserve` of job 4", or "job 4" if the entry's message or publish has no topic.
+StoryPiece message_words(const Board& board, const Entry& entry);
+std::string message_text(const Board& board, const Entry& entry);
+
 class StoryDraft {
  public:
   explicit StoryDraft(const Chronicle& chronicle) : chronicle_(chronicle) {}
@@ -113,6 +117,14 @@ class StoryDraft {
   std::vector<EntryId> entries_;
 };
 
+// Extends the clause with " (message `reserve`)", unless the entry has no topic or the draft names it
+// already.
+void name_message(StoryDraft& draft, const Board& board, const Entry& entry);
+
+// Extends the clause with " for orders (`place`)" on a board of services. Precondition: the entry has a
+// message.
+void name_handler(StoryDraft& draft, const Board& board, const Entry& entry);
+
 // "the broker" where there is one, else its name; "the producer" likewise.
 std::string broker_words(const Board& board, PartId broker);
 std::string users_words(const Board& board, PartId users);
@@ -150,9 +162,9 @@ std::string done_words(const Chronicle& chronicle, EntryId applied);
 std::string effect_noun(const Chronicle& chronicle, EntryId applied);
 
 // "step `effect`", "the second step `effect`".
-std::string step_words(const Part& part, std::size_t step);
+std::string step_words(const BoardHandler& handler, std::size_t step);
 
-// "step `ack`", or "step `ledger`" for a step that has the name of its effect.
+// "step `ack`", or "step `ledger`" for a step that has the name of its effect, or "the publish of `reserve`".
 std::string step_name_of(const Board& board, JobId job, const BoardStep& step);
 
 // "after step `effect` and before step `ack`", "right after a publish had arrived", or nothing for a crash

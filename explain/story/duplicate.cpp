@@ -23,23 +23,24 @@ namespace {
 
 // ---- why the record did not stop a repeat ----
 
-const BoardStep* first_step_with(const Part& part, StepRole role) {
-  const auto found = std::find_if(part.steps.begin(), part.steps.end(),
-                                  [role](const BoardStep& step) { return step.kind->role == role; });
-  return found == part.steps.end() ? nullptr : &*found;
+const BoardStep* first_step_with(const BoardHandler& handler, StepRole role) {
+  const auto found = std::ranges::find(handler.steps, role, &BoardStep::role);
+  return found == handler.steps.end() ? nullptr : &*found;
 }
 
-bool has_step(const Part& part, StepRole role) { return first_step_with(part, role) != nullptr; }
+bool has_step(const BoardHandler& handler, StepRole role) {
+  return first_step_with(handler, role) != nullptr;
+}
 
-const BoardStep& step_that_applies(const Part& part, std::uint8_t effect) {
-  return *std::find_if(part.steps.begin(), part.steps.end(), [effect](const BoardStep& step) {
+const BoardStep& step_that_applies(const BoardHandler& handler, std::uint8_t effect) {
+  return *std::ranges::find_if(handler.steps, [effect](const BoardStep& step) {
     return has_effect(step.role) && step.effect == effect;
   });
 }
 
 // Who keeps the record says so: the consumer's database, or the consumer itself where it has none.
-bool has_unique_record(const Board& board, const Part& consumer) {
-  const Part& keeper = board.record_keeper(consumer);
+bool has_unique_record(const Board& board, const BoardHandler& handler) {
+  const Part& keeper = board.record_keeper(handler);
   const std::span<const ParamSpec> specs = keeper.kind->params();
   const auto unique = std::find_if(specs.begin(), specs.end(),
                                    [](const ParamSpec& spec) { return spec.name == "unique_record"; });
@@ -76,14 +77,13 @@ std::string why_not_in_record(KeyOf key) {
 }
 
 // Somebody else's system knows a payment by the key that it is given, and by nothing of ours.
-std::string why_not_recognized(const Part& consumer, std::uint8_t effect, const Part& service) {
+std::string why_not_recognized(const BoardHandler& handler, std::uint8_t effect, const Part& service) {
   const std::string& asked = service.name;
   if (find_param_value(service, "idempotency_keys") == Value{false})
     return say("{1} does not support idempotency keys", {asked});
-  const auto call =
-      std::find_if(consumer.steps.begin(), consumer.steps.end(), [effect](const BoardStep& step) {
-        return step.kind->role == StepRole::calls && step.effect == effect;
-      });
+  const auto call = std::ranges::find_if(handler.steps, [effect](const BoardStep& step) {
+    return step.kind->role == StepRole::calls && step.effect == effect;
+  });
   switch (call->key) {
     case KeyOf::none:
       return say("the request to {1} had no idempotency key", {asked});
@@ -122,19 +122,24 @@ std::optional<bool> has_same_message_id(const Chronicle& chronicle, const JobTra
            });
   }
   if (track.message(first.message).publish == track.message(repeat.message).publish) return true;
-  return chronicle.board().parts[index(broker)].origin == broker ? std::optional(false) : std::nullopt;
+  const MessageTrack &one = track.message(first.message), &other = track.message(repeat.message);
+  const bool has_other_source = one.route != other.route || (chronicle.board().has_services &&
+                                                             track.publishes[one.publish].attempt !=
+                                                                 track.publishes[other.publish].attempt);
+  return has_other_source || chronicle.board().routes[index(other.route)].is_entry() ? std::optional(false)
+                                                                                     : std::nullopt;
 }
 
 // Whether both know what the other recorded.
-bool share_record(const Board& board, const Part& one, const Part& other) {
+bool share_record(const Board& board, const BoardHandler& one, const BoardHandler& other) {
   return &board.record_keeper(one) == &board.record_keeper(other);
 }
 
 // The handler records the key, but the repeat came to no step that could have found it in time.
-std::string why_looked_too_late(const Chronicle& chronicle, const Part& consumer, EntryId again) {
-  const BoardStep* const check = first_step_with(consumer, StepRole::looks_up);
-  const BoardStep& late = check != nullptr ? *check : *first_step_with(consumer, StepRole::records);
-  const BoardStep& effect = step_that_applies(consumer, chronicle[again].detail);
+std::string why_looked_too_late(const Chronicle& chronicle, const BoardHandler& handler, EntryId again) {
+  const BoardStep* const check = first_step_with(handler, StepRole::looks_up);
+  const BoardStep& late = check != nullptr ? *check : *first_step_with(handler, StepRole::records);
+  const BoardStep& effect = step_that_applies(handler, chronicle[again].detail);
   if (&late < &effect) return say("its key was not in the deduplication table");
   return say("nothing looks for the key before the {1}, because `{2}` comes after `{3}`",
              {effect_noun(chronicle, again), late.kind->name, effect.kind->name});
@@ -143,9 +148,8 @@ std::string why_looked_too_late(const Chronicle& chronicle, const Part& consumer
 // The repeat inserted its key before its effect counted.
 std::string why_recorded_in_vain(const Chronicle& chronicle, const DeliveryTrack& first,
                                  const DeliveryTrack& repeat) {
-  const Part& consumer = chronicle.part_of(repeat[What::attempt_started]);
   const bool was_there = first.has(What::key_recorded) || first.has(What::key_taken_up);
-  if (was_there && !has_unique_record(chronicle.board(), consumer))
+  if (was_there && !has_unique_record(chronicle.board(), handler_of(chronicle, repeat)))
     return say("the deduplication table has no unique constraint, so both inserts succeeded");
   return say("its key was not in the deduplication table");
 }
@@ -169,11 +173,8 @@ bool has_forgotten(const Chronicle& chronicle, const Part& keeper, const Deliver
 // one that it let through; `nth`: which effect of the job that is.
 std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, EntryId before, EntryId again,
                             std::size_t nth) {
-  const auto consumer_of = [&](EntryId effect) -> const Part& {
-    return chronicle.part_of(track.delivery(chronicle[effect])[What::attempt_started]);
-  };
-  const Part& part = consumer_of(again);
-  const Part& other = consumer_of(before);
+  const BoardHandler& handler = handler_of(chronicle, track.delivery(chronicle[again]));
+  const BoardHandler& other = handler_of(chronicle, track.delivery(chronicle[before]));
   const Part& asked = chronicle.part_of(again);
   const DeliveryTrack& first = track.delivery(chronicle[before]);
   const bool is_forgotten = has_forgotten(
@@ -181,7 +182,7 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
   const DeliveryTrack& repeat = track.delivery(chronicle[again]);
   const auto came_first = [&](What what) { return repeat.has(what) && repeat[what] < again; };
   const bool is_call = asked.role == Role::called, looked = came_first(What::key_not_found);
-  const BoardStep* const record = first_step_with(part, StepRole::records);
+  const BoardStep* const record = first_step_with(handler, StepRole::records);
   const std::string noun = effect_noun(chronicle, before);
   const std::string effect = nth > 2 ? say("the {1}s before it", {noun}) : say("the first {1}", {noun});
   // What became of a key matters only if some step stores it, and some step looks for it in time.
@@ -189,8 +190,8 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
     return looked ? say("its check found nothing, because no step records the key")
                   : say("nothing remembered {1}", {effect});
   if (!is_call && !looked && !came_first(What::key_recorded) && !came_first(What::key_taken_up))
-    return why_looked_too_late(chronicle, part, again);
-  const KeyOf key = is_call ? step_that_applies(part, chronicle[again].detail).key : record->key;
+    return why_looked_too_late(chronicle, handler, again);
+  const KeyOf key = is_call ? step_that_applies(handler, chronicle[again].detail).key : record->key;
   const bool has_same_key = key == KeyOf::business_id || key == KeyOf::entity ||
                             (key == KeyOf::message_id &&
                              has_same_message_id(chronicle, track, first, repeat).value_or(is_forgotten));
@@ -204,15 +205,21 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
   }
   if (is_forgotten && has_same_key)
     return say("{1} had forgotten its key by then", {is_call ? asked.name : say("the deduplication table")});
-  if (is_call) return why_not_recognized(part, chronicle[again].detail, asked);
-  if (!share_record(chronicle.board(), part, other)) {
+  if (is_call) return why_not_recognized(handler, chronicle[again].detail, asked);
+  const Board& board = chronicle.board();
+  if (!share_record(board, handler, other)) {
     return say("the deduplication table of {1} did not have {2}, which {3} made",
-               {part.name, effect, other.name});
+               {board.part_of(handler).name, effect, board.part_of(other).name});
+  }
+  if (board.has_services && handler.subscriber != other.subscriber) {
+    const BoardStep* const others = first_step_with(other, StepRole::records);
+    if (others == nullptr) return say("{1} records no key", {drafted_handler_words(board, other)});
+    if (others->key_space != record->key_space) return say("each handler has deduplication keys of its own");
   }
   if (came_first(What::key_taken_up) || (has_same_key && came_first(What::key_recorded) &&
                                          repeat[What::key_recorded] < first[What::key_taken_up]))
     return say("its key was in the deduplication table without a result, so its handler continued");
-  if (!came_first(What::key_recorded) && first_step_with(part, StepRole::looks_up)->key != record->key)
+  if (!came_first(What::key_recorded) && first_step_with(handler, StepRole::looks_up)->key != record->key)
     return say("`check` and `record` use different keys");
   if (!has_same_key) return why_not_in_record(record->key);
   if (!looked) return why_recorded_in_vain(chronicle, first, repeat);
@@ -246,6 +253,10 @@ class Duplicate {
     const MessageTrack& other = track_.message(chronicle_[again_].message);
     if (&one == &other) {
       say_redeliveries();
+    } else if (chronicle_.board().has_services && one.publish != other.publish &&
+               (one.route != other.route ||
+                track_.publishes[one.publish].attempt != track_.publishes[other.publish].attempt)) {
+      say_events_of(draft_, chronicle_, track_, messages_between(chronicle_, track_, rival_, again_), again_);
     } else if (one.queue != other.queue && one.publish == other.publish) {
       say_subscribers(one, other);
     } else {
@@ -272,20 +283,21 @@ class Duplicate {
   // No repeat of the broker's: the handler itself does it more than once.
   Story tell_done_twice() {
     const DeliveryTrack& delivery = track_.delivery(chronicle_[again_]);
-    const Part& part = chronicle_.part_of(delivery[What::attempt_started]);
+    const BoardHandler& handler = handler_of(chronicle_, delivery);
+    const std::string name = handler_words(chronicle_.board(), handler);
     const std::uint8_t effect = chronicle_[again_].detail;
-    const auto steps = std::count_if(part.steps.begin(), part.steps.end(), [effect](const BoardStep& step) {
+    const auto steps = std::ranges::count_if(handler.steps, [effect](const BoardStep& step) {
       return has_effect(step.kind->role) && step.effect == effect;
     });
-    if (steps == 1) return tell_asked_again(part, delivery);
+    if (steps == 1) return tell_asked_again(name, delivery);
     draft_.clause().say(
         "the handler of {1} has {2} steps that do it, and runs each of them for every delivery",
-        {part.name, std::to_string(steps)});
+        {name, std::to_string(steps)});
     return draft_.finish(StoryKind::duplicate, again_);
   }
 
   // One call, of which more than one request was carried out.
-  Story tell_asked_again(const Part& consumer, const DeliveryTrack& delivery) {
+  Story tell_asked_again(const std::string& caller, const DeliveryTrack& delivery) {
     const std::string asked = chronicle_.part_of(again_).name;
     if (const EntryId lost = delivery[What::answer_lost]; lost != kNoEntry && lost < again_) {
       draft_.clause().say("the response of {1} was lost {2}", {asked, at_time(lost)});
@@ -300,7 +312,7 @@ class Duplicate {
           chronicle_[queued].what == What::queued && chronicle_[queued].part == chronicle_[rival_].part)
         say_because(draft_, chronicle_, queued);
     }
-    draft_.clause().say("{1} retried", {consumer.name});
+    draft_.clause().say("{1} retried", {caller});
     draft_.clause().say("{1}", {why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1)});
     return draft_.finish(StoryKind::duplicate, again_);
   }
@@ -314,6 +326,12 @@ class Duplicate {
     } else {
       draft_.say("{1} was {2} {3} and {4} {5}", {job, done, first, count_words(nth_time(nth)), last});
     }
+    const Board& board = chronicle_.board();
+    if (!board.has_services) return;
+    const std::string early = drafted_handler_words(board, *chronicle_.handler_at(earlier_.front())),
+                      late = drafted_handler_words(board, *chronicle_.handler_at(again_));
+    draft_.extend(early == late ? later("{1} by {2}") : later("{1}, first by {2} and then by {3}"),
+                  {early, late});
   }
 
   void say_redeliveries() {
@@ -332,8 +350,9 @@ class Duplicate {
           {count_words(rounded_text(Quantity::count, static_cast<std::int64_t>(to - from - 1)))});
     say_delivered(all[to - 1], to == from + 1);
     if (other > one) return;
-    const Part& worker = chronicle_.part_of(track_.delivery(chronicle_[again_])[What::attempt_started]);
-    draft_.clause().say("{1} kept working on its {2} delivery", {worker.name, ordinal(other)});
+    const EntryId started = track_.delivery(chronicle_[again_])[What::attempt_started];
+    draft_.clause().say("{1} kept working on its {2} delivery",
+                        {chronicle_.actor_of(started), ordinal(other)});
   }
 
   void say_delivered(const DeliveryTrack& delivery, bool is_next) {
@@ -359,7 +378,7 @@ class Duplicate {
   // Each queue has a message of every publish.
   void say_subscribers(const MessageTrack& one, const MessageTrack& other) {
     const auto consumer = [&](EntryId effect) {
-      return chronicle_.part_of(track_.delivery(chronicle_[effect])[What::attempt_started]).name;
+      return chronicle_.actor_of(track_.delivery(chronicle_[effect])[What::attempt_started]);
     };
     const auto queue = [&](const MessageTrack& message) {
       const std::string& name = chronicle_.board().queues[index(message.queue)].name;
@@ -391,20 +410,17 @@ class Duplicate {
     const std::size_t copy = copy_of(newer);
     draft_.mention(after.stored).clause();
     draft_.say(
-        "{1} delivered the {2} copy {3}",
+        phrase_at(chronicle_.board(), chronicle_[after.stored], later("{1} delivered the {2} copy {3}")),
         {broker_words(chronicle_.board(), chronicle_[after.stored].part),
          copy == 2 ? StoryPlace(ordinal(copy)) : StoryPlace(count_words(ordinal(copy))), at_time(delivered)});
     if (is_left && stopped > delivered) draft_.clause().say("{1}", {*stop});
   }
 
-  // Of those that came to the same broker.
+  // Its place among the job's messages of the same route, from 1.
   [[nodiscard]] std::size_t copy_of(const MessageTrack& message) const {
-    const auto broker = [this](const MessageTrack& each) {
-      return chronicle_.board().queues[index(each.queue)].broker;
-    };
+    if (chronicle_.board().has_services) return message.copy;
     return 1 + static_cast<std::size_t>(
-                   std::count_if(track_.messages.data(), &message,
-                                 [&](const MessageTrack& each) { return broker(each) == broker(message); }));
+                   std::ranges::count(track_.messages.data(), &message, message.route, &MessageTrack::route));
   }
 
   // What stopped the attempt of the first effect, unless that came after the second one.
@@ -421,9 +437,9 @@ class Duplicate {
   void say_guards() {
     const DeliveryTrack& first = track_.delivery(chronicle_[rival_]);
     const DeliveryTrack& repeat = track_.delivery(chronicle_[again_]);
-    const Part& consumer = chronicle_.part_of(repeat[What::attempt_started]);
+    const BoardHandler& handler = handler_of(chronicle_, repeat);
     const bool is_call = chronicle_.part_of(again_).role == Role::called;
-    const bool has_table = has_step(consumer, StepRole::records) || has_step(consumer, StepRole::looks_up);
+    const bool has_table = has_step(handler, StepRole::records) || has_step(handler, StepRole::looks_up);
     const bool has_claim = say_claim_let_through(draft_, chronicle_, first, repeat, again_);
     const EntryId recorded = first[What::key_recorded];
     const EntryId checked =
@@ -445,7 +461,7 @@ class Duplicate {
     if (chronicle_.part_of(again_).role != Role::called || came_with_new_id(chronicle_, track_, again_))
       return;
     const DeliveryTrack& first = track_.delivery(chronicle_[rival_]);
-    const Part& keeper = chronicle_.board().record_keeper(chronicle_.part_of(first[What::attempt_started]));
+    const Part& keeper = chronicle_.board().record_keeper(handler_of(chronicle_, first));
     if (has_forgotten(chronicle_, keeper, first, again_))
       draft_.clause().say("{1} had forgotten its key by then", {keeper.name});
   }
@@ -466,8 +482,11 @@ class Duplicate {
 }  // namespace
 
 Story tell_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again) {
-  return track.has_detour ? tell_detour_duplicate(chronicle, track, again)
-                          : Duplicate(chronicle, track, again).tell();
+  const bool lists_events = chronicle.board().has_services
+                                ? needs_event_list(chronicle, track, {chronicle[again].message})
+                                : track.has_detour;
+  return lists_events ? tell_detour_duplicate(chronicle, track, again)
+                      : Duplicate(chronicle, track, again).tell();
 }
 
 }  // namespace ackboard

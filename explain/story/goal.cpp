@@ -70,11 +70,7 @@ void say_down(StoryDraft& draft, const Chronicle& chronicle, EntryId crash) {
 // ---- the job that decided a measure ----
 
 PartId broker_of_users(const Board& board, JobId job) {
-  const auto users = std::find_if(board.parts.begin(), board.parts.end(), [job](const Part& part) {
-    return part.role == Role::publisher && part.first_job <= job &&
-           index(job) < index(part.first_job) + part.jobs;
-  });
-  return board.links[index(users->links.front())].server;
+  return board.route_of(board.users_of(job).destination).broker;
 }
 
 // Whether the broker still holds a message whose last handler ended without an acknowledgment.
@@ -115,8 +111,14 @@ class GoalStory {
       const EntryId effect = track_.effects.front();
       draft_.extend("{1}, though it was {2} {3}", {done_words(chronicle_, effect), at_time(effect)});
     }
-    const std::size_t last = road_.say_publishes(track_.publishes.size() - 1);
-    const PublishTrack& publish = track_.publishes[last];
+    if (is_request_route(chronicle_.board(), chronicle_[failed].route)) {
+      for (const MessageTrack& message : track_.messages) {
+        if (message.route == chronicle_[failed].route) road_.add_comebacks(message);
+      }
+      road_.say_meanwhile(Road::kAtTheEnd);
+      return cause(failed);
+    }
+    const PublishTrack& publish = track_.publishes[road_.say_publishes(last_publish_of_producer())];
     road_.say_publish(publish.refused, later("the broker was full and refused it {1}"));
     if (!road_.has_come(publish.refused)) say_why_unconfirmed(draft_.clause(), chronicle_, publish, failed);
     return cause(failed);
@@ -128,19 +130,25 @@ class GoalStory {
       return phrase_at(chronicle_.board(), holder(), english);
     };
     draft_.say(phrase(later("{1} is still held by the broker")), {job()});
+    const auto held = std::ranges::find(track_.messages, kNoEntry, &MessageTrack::gone);
+    if (held != track_.messages.end())
+      name_message(draft_, chronicle_.board(), chronicle_[track_.publishes[held->publish].stored]);
     if (!is_applied)
       draft_.extend(track_.effects.empty() ? later("{1}, and has no effect")
                                            : later("{1}, and lacks an effect"));
     if (ended_unacknowledged()) draft_.extend(phrase(later("{1}, because its handler never sends <an ack>")));
+    if (held != track_.messages.end() && is_delayed(*held)) draft_.clause().say("its delay had not ended");
     return tell_causes();
   }
 
   // If several effects are lost, it explains `wanted` or else the first.
   Cause tell_without_effect(std::uint8_t wanted = 0) {
     if (track_.publishes.empty()) return tell_unpublished();
-    if (track_.has_detour || awaited_scheduler(chronicle_, track_) != kNoPart)
+    const std::vector<std::uint8_t> lost = lost_effects(chronicle_, track_);
+    const bool has_broken_chain = chronicle_.board().has_services && !lost.empty();
+    if ((track_.has_detour && !has_broken_chain) || awaited_scheduler(chronicle_, track_) != kNoPart)
       return tell_detour(chronicle_, track_);
-    if (const auto lost = lost_effects(chronicle_, track_); !lost.empty())
+    if (!lost.empty())
       return cause_of(tell_lost_write(
           chronicle_, track_, std::count(lost.begin(), lost.end(), wanted) > 0 ? wanted : lost.front()));
     for (const MessageTrack& message : track_.messages) {
@@ -177,7 +185,8 @@ class GoalStory {
     draft_.say(is_under_way
                    ? later("{1}, published {2}, had not reached the broker when the run ended at {3}")
                    : later("{1}, published {2}, had not been confirmed when the run ended at {3}"),
-               {job(), at_time(last.published), end_of_run(chronicle_)});
+               {message_words(chronicle_.board(), chronicle_[last.published]), at_time(last.published),
+                end_of_run(chronicle_)});
     return cause(kNoEntry);
   }
 
@@ -220,6 +229,24 @@ class GoalStory {
 
  private:
   [[nodiscard]] StoryPiece job() const { return job_words(track_.job); }
+
+  // On a board of services, handlers publish other messages of the job meanwhile.
+  [[nodiscard]] std::size_t last_publish_of_producer() const {
+    const Board& board = chronicle_.board();
+    std::size_t last = track_.publishes.size() - 1;
+    while (board.has_services && last > 0 &&
+           &chronicle_.part_of(track_.publishes[last].published) != &board.users_of(track_.job))
+      --last;
+    return last;
+  }
+
+  [[nodiscard]] bool is_delayed(const MessageTrack& message) const {
+    What last{};
+    for (const EntryId id : chronicle_.entries_of(track_.job)) {
+      if (chronicle_[id].message == message.id) last = chronicle_[id].what;
+    }
+    return last == What::delayed;
+  }
 
   // The handler was done with what is still held, and no step of it acknowledged that.
   [[nodiscard]] bool ended_unacknowledged() const {
@@ -315,7 +342,7 @@ class GoalStory {
     if (places > 0 || first == kNoEntry) return;
     draft_.mention(first).clause().say(
         "{1} was never acknowledged, so {2} sent nothing more",
-        {job_words(chronicle_[first].job), broker_words(board, chronicle_[first].part)});
+        {message_words(board, chronicle_[first]), broker_words(board, chronicle_[first].part)});
   }
 
   // Nothing befell it: there was not the time.
@@ -460,10 +487,11 @@ std::optional<Cause> tell_first(const Chronicle& chronicle, const Deciders& deci
 
 }  // namespace
 
-Cause tell_cause(const Board& board, std::span<const Entry> trace, ToldBy told_by, bool goes_on) {
+Cause tell_cause(const Board& board, std::span<const Entry> trace, ToldBy told_by, bool goes_on,
+                 std::string_view producer) {
   if (told_by == ToldBy::nothing) return {};
   const Chronicle chronicle(board, trace, goes_on);
-  const Deciders deciders(chronicle);
+  const Deciders deciders(chronicle, producer);
   if (auto cause = tell_first(chronicle, deciders, told_by)) return *cause;
   if (deciders.never_applied) return tell_never_applied(chronicle, deciders);
   if (!deciders.withdrawn.empty() && (told_by == ToldBy::unapplied || !deciders.last_applied))

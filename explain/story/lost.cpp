@@ -24,67 +24,55 @@ const std::vector<Effect>& effects_due(const Chronicle& chronicle, const JobTrac
   return chronicle.board().effects_of(track.job);
 }
 
-// Whose consumers are to do it. A job that nobody does anything for lacks an effect all the same, of the
-// first.
-QueueId queue_of(const Chronicle& chronicle, const JobTrack& track, std::size_t effect) {
-  const std::vector<Effect>& due = effects_due(chronicle, track);
-  if (effect < due.size()) return due[effect].queue;
-  const Board& board = chronicle.board();
-  const Part& users = chronicle.part_of(track.publishes.front().published);
-  return board.parts[index(board.links[index(users.links.front())].server)].queues.front();
-}
-
-bool is_at_consumer(const DeliveryTrack& delivery) {
-  return delivery.has(What::received) && !delivery.has(What::discarded) &&
-         !delivery.has(What::attempt_stopped) && !delivery.has(What::attempt_ended);
-}
-
-// Whether something may still bring what the consumers of a queue are to do: a message, a publish, or
-// whatever lies before their hands who publish to it.
-bool is_held(const Chronicle& chronicle, const JobTrack& track, QueueId queue) {
-  const BrokerQueue& own = chronicle.board().queues[index(queue)];
-  for (const PublishTrack& publish : track.publishes) {
-    const bool travels = publish.lost == kNoEntry && publish.stored == kNoEntry &&
-                         publish.refused == kNoEntry && publish.ignored == kNoEntry;
-    if (travels && broker_of_publish(chronicle.board(), chronicle[publish.published]) == own.broker)
-      return true;
-  }
-  if (!own.fed_by.empty() && !track.in_outbox.empty()) return true;
-  const bool has_some =
-      std::any_of(track.messages.begin(), track.messages.end(), [queue](const MessageTrack& message) {
-        return message.queue == queue &&
-               (message.gone == kNoEntry ||
-                std::any_of(message.deliveries.begin(), message.deliveries.end(), is_at_consumer));
-      });
-  return has_some || std::any_of(own.fed_by.begin(), own.fed_by.end(),
-                                 [&](QueueId above) { return is_held(chronicle, track, above); });
-}
-
-bool is_set_aside(const Chronicle& chronicle, const JobTrack& track, QueueId queue) {
-  const std::vector<QueueId>& above = chronicle.board().queues[index(queue)].fed_by;
-  return std::any_of(track.messages.begin(), track.messages.end(),
-                     [&](const MessageTrack& message) {
-                       return message.queue == queue && chronicle[message.gone].what == What::dead_lettered;
-                     }) ||
-         std::any_of(above.begin(), above.end(),
-                     [&](QueueId each) { return is_set_aside(chronicle, track, each); });
-}
-
 class LostWrite {
  public:
   LostWrite(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect)
       : chronicle_(chronicle), track_(track), effect_(effect), draft_(chronicle) {}
 
+  // On a board of services, the story begins at the message with which the job's chain has ended.
+  Story tell(const ChainEnd& end) {
+    const Board& board = chronicle_.board();
+    const std::vector<Effect>& effects = effects_due(chronicle_, track_);
+    effects.empty() ? say_head()
+                    : void(draft_.say("{1} lost its {2}", {job_words(track_.job), missing_effect(effects)}));
+    if (end.unstored != nullptr) {
+      say_never_stored(draft_, chronicle_, track_, chronicle_[end.unstored->published].route);
+      return tell_unstored(*end.unstored);
+    }
+    const MessageTrack& last = track_.message(*std::ranges::max_element(
+        end.messages, {}, [this](MessageId id) { return track_.message(id).gone; }));
+    const BoardHandler& handler = *board.handler_at(chronicle_[last.gone]);
+    const std::string& topic = board.routes[index(last.route)].topic;
+    draft_.clause().say(
+        "{1} had to handle {2}",
+        {with_handler(board.part_of(handler).drafted, handler.name() == topic ? nullptr : &handler),
+         topic.empty() ? say("it") : topic_words(board, last.route)});
+    return tell_gone(last);
+  }
+
   Story tell() {
     say_head();
     if (track_.messages.empty()) return tell_unstored(track_.publishes.back());
     const MessageTrack& last = last_gone();
-    const bool is_further = last.queue != queue_of(chronicle_, track_, effect_);
+    const bool is_further = last.subscriber != applier();
     for (const PublishTrack& publish : track_.publishes) {
       if (is_further && is_unconfirmed_relay(publish) && std::max(publish.lost, publish.refused) != kNoEntry)
         return tell_unstored(publish);
     }
     if (is_further && chronicle_[last.gone].what == What::settled) return tell_unpublished(last);
+    return tell_gone(last);
+  }
+
+ private:
+  [[nodiscard]] SubscriberId applier() const {
+    return first_applier(chronicle_.board(), track_.job, effect_);
+  }
+  [[nodiscard]] const BrokerQueue& queue_of_applier() const {
+    const Board& board = chronicle_.board();
+    return board.queues[index(board.subscribers[index(applier())].queues.front())];
+  }
+
+  Story tell_gone(const MessageTrack& last) {
     switch (chronicle_[last.gone].what) {
       case What::dropped:
         say_dropped(draft_, chronicle_, last);
@@ -98,7 +86,6 @@ class LostWrite {
     }
   }
 
- private:
   // Where a job is to have several effects, it is said which one is missing, and what there is.
   void say_head() {
     const std::vector<Effect>& effects = effects_due(chronicle_, track_);
@@ -120,13 +107,12 @@ class LostWrite {
     const Effect& missing = effects[effect_];
     const auto alike = std::count_if(effects.begin(), effects.end(),
                                      [&](const Effect& each) { return each.name == missing.name; });
-    const std::string& queue = chronicle_.board().queues[index(missing.queue)].name;
+    const std::string& queue = queue_of_applier().name;
     if (alike < 2) return say("effect `{1}`", {missing.name});
-    if (!queue.empty()) return say("effect `{1}` of queue `{2}`", {missing.name, queue});
     const Board& board = chronicle_.board();
-    const LinkId consumer = board.queues[index(missing.queue)].consumers.front();
-    return say("effect `{1}` of {2}",
-               {missing.name, board.parts[index(board.links[index(consumer)].client)].drafted});
+    if (!queue.empty() && !board.has_services)
+      return say("effect `{1}` of queue `{2}`", {missing.name, queue});
+    return say("effect `{1}` of {2}", {missing.name, board.part_of(board.handler_of(applier())).drafted});
   }
 
   Story finish(EntryId entry) {
@@ -136,9 +122,8 @@ class LostWrite {
 
   // Of the queue whose consumers were to do it.
   [[nodiscard]] const MessageTrack& last_gone() const {
-    const QueueId queue = queue_of(chronicle_, track_, effect_);
-    const auto rank = [queue](const MessageTrack& message) {
-      return std::pair(message.queue == queue, message.gone);
+    const auto rank = [this](const MessageTrack& message) {
+      return std::pair(message.subscriber == applier(), message.gone);
     };
     return *std::max_element(
         track_.messages.begin(), track_.messages.end(),
@@ -150,13 +135,12 @@ class LostWrite {
   }
 
   [[nodiscard]] std::string_view phrase(EntryId entry, std::string_view english) const {
-    return phrase_at(chronicle_.board(), chronicle_[entry].part, english);
+    return phrase_at(chronicle_.board(), chronicle_[entry], english);
   }
 
   // It never came to the broker whose consumers were to do it: who handled it before did not publish it.
   Story tell_unpublished(const MessageTrack& message) {
-    const QueueId queue = queue_of(chronicle_, track_, effect_);
-    const PartId next = chronicle_.board().queues[index(queue)].broker;
+    const PartId next = queue_of_applier().broker;
     const std::string& where = chronicle_.board().parts[index(next)].name;
     for (const PublishTrack& publish : track_.publishes) {
       const Entry& entry = chronicle_[publish.ignored];
@@ -203,13 +187,14 @@ class LostWrite {
     const PartId broker = chronicle_[ignored].part,
                  from = chronicle_[track_.publishes.front().published].part;
     const Part& users = board.parts[index(from)];
+    const RouteId route = chronicle_[ignored].route;
     const bool is_alike = board.params<UsersParams>(from).content == Content::alike;
     if (!is_alike || board.params<BrokerParams>(broker).known_by != KnownBy::content) return kNoJob;
     for (std::size_t at = index(ignored) - 1; at-- > 0;) {
       const Entry& entry = chronicle_.trace()[at];
       const bool is_theirs =
           entry.job >= users.first_job && index(entry.job) < index(users.first_job) + users.jobs;
-      if (entry.what == What::stored && entry.part == broker && is_theirs && entry.job != track_.job &&
+      if (entry.what == What::stored && entry.route == route && is_theirs && entry.job != track_.job &&
           !has_new_amount(entry))
         return entry.job;
     }
@@ -261,6 +246,8 @@ class LostWrite {
   }
 
   void say_unnoticed(const PublishTrack& publish) {
+    if (chronicle_.part_of(publish.published).role == Role::scheduler && chronicle_.board().has_services)
+      return;
     if (!is_unconfirmed_relay(publish))
       return void(draft_.clause().say("the producer did not notice, because <confirms> are off"));
     draft_.clause().say("{1} marked it as sent anyway, because <confirms> are off",
@@ -308,7 +295,8 @@ class LostWrite {
     const Part& broker = chronicle_.part_of(message.gone);
     if (std::any_cast<BrokerParams>(&broker.params)->outlives_crash == OutlivesCrash::nothing)
       return later("it keeps messages only in its memory");
-    return awaits_confirms(chronicle_.part_of(track_.publishes.front().published)) &&
+    const PublishTrack& publish = track_.publishes[chronicle_.board().has_services ? message.publish : 0];
+    return awaits_confirms(chronicle_.part_of(publish.published)) &&
                    !is_unconfirmed_relay(track_.publishes[message.publish])
                ? later("the message was not persistent")
                : later("no message survives a crash without <confirms>");
@@ -331,7 +319,7 @@ class LostWrite {
     draft_.clause().say(chronicle_.part_of(message.gone).queue_kind->has_positions
                             ? later("the offset commit of {1} {2} covered it too")
                             : later("the <ack> of {1} {2} covered it too"),
-                        {job_words(chronicle_[commit].job), at_time(commit)});
+                        {message_words(chronicle_.board(), chronicle_[commit]), at_time(commit)});
     const EntryId end = std::max(last[What::attempt_stopped], last[What::attempt_ended]);
     if (end > message.gone) {
       if (last[What::attempt_started] < message.gone)
@@ -352,9 +340,7 @@ class LostWrite {
                  : ackboard::say("its consumer");
     if (const EntryId end = chronicle_[last[What::discarded]].cause;
         chronicle_[end].job != kNoJob && last.has(What::received) &&
-        board.params<ConsumerParams>(chronicle_[last[What::received]].part).rest_of_batch ==
-            RestOfBatch::omit &&
-        end < last[What::acknowledged])
+        settings_of(chronicle_, last).rest_of_batch == RestOfBatch::omit && end < last[What::acknowledged])
       draft_.clause().say("its batch stopped {1} and reported only {2} as failed",
                           {at_time(end), job_words(chronicle_[end].job)});
     draft_.clause().say("the client library of {1} <acked it> {2} before it was handled",
@@ -372,11 +358,11 @@ class LostWrite {
     // The acknowledgment of an earlier delivery may have settled a later one.
     const DeliveryTrack& last = track_.delivery(chronicle_[chronicle_[message.gone].cause]);
     if (!last.has(What::attempt_started)) return tell_unhandled(message, last);
-    const Part& consumer = chronicle_.part_of(last[What::attempt_started]);
-    const auto effect = std::find_if(
-        consumer.steps.begin(), consumer.steps.end(),
-        [this](const BoardStep& step) { return has_effect(step.kind->role) && step.effect == effect_; });
-    if (effect == consumer.steps.end()) {
+    const BoardHandler& handler = handler_of(chronicle_, last);
+    const auto effect = std::ranges::find_if(handler.steps, [this](const BoardStep& step) {
+      return has_effect(step.kind->role) && step.effect == effect_;
+    });
+    if (effect == handler.steps.end()) {
       draft_.clause().say(phrase(message.gone, later("<it was acked> {1} by a handler that has no effect")),
                           {at_time(last[What::acknowledged])});
       return finish(message.gone);
@@ -384,7 +370,7 @@ class LostWrite {
     if (last.has(What::suppressed))
       return say_skipped_by_claim(draft_, chronicle_, track_, last) ? finish(message.gone)
                                                                     : tell_recorded_first(message, last);
-    if (is_acknowledged_for_crash(consumer, last)) {
+    if (is_acknowledged_for_crash(handler, last)) {
       say_stop(draft_.clause(), chronicle_, last);
       draft_.clause().say("it was acknowledged anyway, because `acks_on_crash` is on");
       return finish(message.gone);
@@ -402,7 +388,7 @@ class LostWrite {
     }
     draft_.clause().say(
         phrase(message.gone, later("<it was acked> {1} before {2}")),
-        {at_time(last[What::acknowledged]), step_words(consumer, step_that_counts(consumer, effect))});
+        {at_time(last[What::acknowledged]), step_words(handler, step_that_counts(handler, effect))});
     if (last.has(What::failed)) say_why_failed(draft_.clause(), chronicle_, last);
     if (last.has(What::attempt_stopped)) say_stop(draft_.clause(), chronicle_, last);
     say_nothing_left(message);
@@ -410,11 +396,12 @@ class LostWrite {
   }
 
   // A handler whose last step is `ack` cannot have sent the acknowledgment of an unfinished job itself.
-  [[nodiscard]] bool is_acknowledged_for_crash(const Part& consumer, const DeliveryTrack& delivery) const {
+  [[nodiscard]] bool is_acknowledged_for_crash(const BoardHandler& handler,
+                                               const DeliveryTrack& delivery) const {
     const Entry& stop = chronicle_[chronicle_[delivery[What::attempt_stopped]].cause];
-    return std::any_cast<const ConsumerParams&>(consumer.params).acks_on_crash.value_or(false) &&
-           consumer.handler_steps > 0 && consumer.handler().back().role == StepRole::acknowledges &&
-           stop.what == What::crashed && stop.cause == delivery[What::acknowledged];
+    return settings_of(chronicle_, delivery).acks_on_crash.value_or(false) && handler.handler_steps > 0 &&
+           handler.handler().back().role == StepRole::acknowledges && stop.what == What::crashed &&
+           stop.cause == delivery[What::acknowledged];
   }
 
   static bool is_acknowledged_after_failure(const DeliveryTrack& delivery) {
@@ -430,8 +417,7 @@ class LostWrite {
   void say_acknowledged_after_failure(const DeliveryTrack& delivery) {
     say_why_failed(draft_.clause(), chronicle_, delivery);
     const EntryId failed = delivery[What::failed];
-    const bool is_usual =
-        chronicle_.board().params<ConsumerParams>(chronicle_[failed].part).on_failure == OnFailure::ack;
+    const bool is_usual = settings_of(chronicle_, delivery).on_failure == OnFailure::ack;
     draft_.clause().say(
         phrase(failed, is_usual ? later("it was acknowledged anyway {1}, because `on_failure` is `ack`")
                                 : later("it was acknowledged anyway {1}")),
@@ -442,15 +428,15 @@ class LostWrite {
   using StepPlace = std::vector<BoardStep>::const_iterator;
 
   // The effect, or where that was done before the acknowledgment the commit of its transaction.
-  static std::size_t step_that_counts(const Part& consumer, StepPlace effect) {
+  static std::size_t step_that_counts(const BoardHandler& handler, StepPlace effect) {
     const auto with = [&](StepPlace from, StepRole role) {
-      return std::find_if(from, consumer.steps.end(),
+      return std::find_if(from, handler.steps.end(),
                           [role](const BoardStep& step) { return step.kind->role == role; });
     };
-    const auto acknowledged = with(consumer.steps.begin(), StepRole::acknowledges);
+    const auto acknowledged = with(handler.steps.begin(), StepRole::acknowledges);
     const auto commit = with(acknowledged, StepRole::closes);
-    const bool is_pending = effect < acknowledged && commit != consumer.steps.end();
-    return static_cast<std::size_t>((is_pending ? commit : effect) - consumer.steps.begin());
+    const bool is_pending = effect < acknowledged && commit != handler.steps.end();
+    return static_cast<std::size_t>((is_pending ? commit : effect) - handler.steps.begin());
   }
 
   // Others had recorded the same key, in a table that they share: no repeat at all.
@@ -460,7 +446,7 @@ class LostWrite {
       for (const DeliveryTrack& delivery : each.deliveries) {
         if (!delivery.has(What::key_recorded) || delivery[What::key_recorded] > stopped[What::suppressed])
           continue;
-        if (each.queue == track_.message(stopped.message).queue) return nullptr;
+        if (each.subscriber == track_.message(stopped.message).subscriber) return nullptr;
         others = &delivery;
       }
     }
@@ -468,7 +454,7 @@ class LostWrite {
   }
 
   [[nodiscard]] bool is_deduplicated_by_entity(const DeliveryTrack& skipped) const {
-    const std::vector<BoardStep>& steps = chronicle_.part_of(skipped[What::attempt_started]).steps;
+    const std::vector<BoardStep>& steps = handler_of(chronicle_, skipped).steps;
     const std::span<const EntryId> entries = chronicle_.entries_of(track_.job);
     const auto has_entity_key = [](const BoardStep& step) {
       return step.key == KeyOf::entity && (step.role == StepRole::records || step.role == StepRole::looks_up);
@@ -483,26 +469,27 @@ class LostWrite {
     if (const std::string flaw = why_always_lost(chronicle_, track_); !flaw.empty()) {
       draft_.clause().say(
           "{1} skipped it as a duplicate {2}",
-          {chronicle_.part_of(repeat[What::attempt_started]).name, at_time(repeat[What::suppressed])});
+          {chronicle_.actor_of(repeat[What::attempt_started]), at_time(repeat[What::suppressed])});
       draft_.mention(repeat[What::key_recorded]).clause().say("{1}", {flaw});
       return finish(message.gone);
     }
     if (const DeliveryTrack* const others = recorded_by_others(repeat)) {
       draft_.clause().say(
           "{1} skipped it as a duplicate {2}, because {3} had recorded the same key in their shared table",
-          {chronicle_.part_of(repeat[What::attempt_started]).name, at_time(repeat[What::suppressed]),
-           chronicle_.part_of((*others)[What::attempt_started]).name});
+          {chronicle_.actor_of(repeat[What::attempt_started]), at_time(repeat[What::suppressed]),
+           chronicle_.actor_of((*others)[What::attempt_started])});
       return finish(message.gone);
     }
     if (is_deduplicated_by_entity(repeat)) {
       draft_.clause().say(
           "{1} skipped it as a duplicate {2}, because its deduplication key is the entity, which an earlier "
           "job had recorded",
-          {chronicle_.part_of(repeat[What::attempt_started]).name, at_time(repeat[What::suppressed])});
+          {chronicle_.actor_of(repeat[What::attempt_started]), at_time(repeat[What::suppressed])});
       return finish(message.gone);
     }
     const DeliveryTrack* stopped_later = nullptr;
     for (const MessageTrack& each : track_.messages) {
+      if (chronicle_.board().has_services && each.subscriber != message.subscriber) continue;
       for (const DeliveryTrack& delivery : each.deliveries) {
         const bool is_in_cache = delivery.has(What::key_recorded) &&
                                  chronicle_.part_of(delivery[What::key_recorded]).kind->keeps_records;
@@ -542,42 +529,19 @@ class LostWrite {
 
 }  // namespace
 
-bool is_accepted(const Chronicle& chronicle, const JobTrack& track) {
-  if (track.publishes.empty()) return false;
-  if (track.confirmed != kNoEntry) return true;  // though asked for again and then refused
-  const Part& users = chronicle.part_of(track.publishes.front().published);
-  const std::span<const EntryId> entries = chronicle.entries_of(track.job);
-  const auto count = [&](What what) {
-    return std::count_if(entries.begin(), entries.end(), [&](EntryId id) {
-      return chronicle[id].what == what && &chronicle.part_of(id) == &users;
-    });
-  };
-  return !awaits_confirms(users) && count(What::published) > count(What::told_failed);
-}
-
-std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrack& track) {
-  std::vector<std::uint8_t> lost;
-  if (!is_accepted(chronicle, track) || awaited_scheduler(chronicle, track) != kNoPart) return lost;
-  for (std::size_t queue = 0; queue < chronicle.board().queues.size(); ++queue) {
-    const QueueId id{static_cast<std::uint8_t>(queue)};
-    if (can_change_course(chronicle.board(), track.job, id) && is_held(chronicle, track, id)) return lost;
-  }
-  const auto judge = [&](std::size_t effect, QueueId queue) {
-    if (!is_held(chronicle, track, queue) && !is_set_aside(chronicle, track, queue))
-      lost.push_back(static_cast<std::uint8_t>(effect));
-  };
-  const EndRules& rules = end_rules_of(chronicle.board(), track.job);
-  if (rules.required.none() && rules.statuses.all.none() && rules.allowed.empty() &&
-      !track.standing.stands(0))
-    judge(0, queue_of(chronicle, track, 0));
-  for (std::size_t effect = 0; effect < effects_due(chronicle, track).size(); ++effect) {
-    if (track.standing.end().missing[effect]) judge(effect, queue_of(chronicle, track, effect));
-  }
-  return lost;
-}
-
 Story tell_lost_write(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect) {
   const std::vector<Effect>& due = effects_due(chronicle, track);
+  if (chronicle.board().has_services) {
+    const ChainEnd end = end_of_chain(chronicle, track, effect);
+    const auto applies_it = [&](MessageId id) {
+      return due.empty() || due[effect].appliers[index(track.message(id).subscriber)];
+    };
+    const bool is_plain = end.unstored != nullptr || (!end.messages.empty() && end.next.empty() &&
+                                                      std::ranges::all_of(end.messages, applies_it) &&
+                                                      !needs_event_list(chronicle, track, end.messages));
+    return is_plain ? LostWrite(chronicle, track, effect).tell(end)
+                    : tell_detour_loss(chronicle, track, effect, end);
+  }
   if (!due.empty() && (track.has_detour || (effect > 0 && !due[effect].is_required)))
     return tell_detour_loss(chronicle, track, effect);
   return LostWrite(chronicle, track, effect).tell();

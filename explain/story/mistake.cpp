@@ -27,6 +27,7 @@ class MistakeFinder {
   [[nodiscard]] Mistake of_end() const {
     Mistake found = in_any_pair(&MistakeFinder::race, false);
     if (found.words.empty()) found = in_any_pair(&MistakeFinder::blind_write, false);
+    if (found.words.empty()) found = missed_join();
     if (found.words.empty()) found = skipped_work();
     if (found.words.empty()) found = in_any_pair(&MistakeFinder::race, true);
     return found.words.empty() ? missing_undo() : found;
@@ -39,7 +40,7 @@ class MistakeFinder {
         return {say("{1} had forgotten its key", {chronicle_.part_of(id).drafted}), {id}};
     }
     if (Mistake found = race(first, again); !found.words.empty()) return found;
-    const std::vector<BoardStep>& steps = worker_at(again).steps;
+    const std::vector<BoardStep>& steps = handler_at(again).steps;
     if (is_same_delivery(first, again) || is_call(again)) return {};
     // A guard stops only the writes that are not committed before it.
     bool is_open = false, is_written = false;
@@ -57,7 +58,7 @@ class MistakeFinder {
              step.kind->sets_status;
     };
     if (std::any_of(steps.begin(), steps.end(), may_deduplicate)) return {};
-    return {say("{1} records no key", {worker_at(again).drafted}), {again}};
+    return {say("{1} records no key", {actor_at(again)}), {again}};
   }
 
   // A handler failed after its acknowledgment, so no redelivery did the rest of its work.
@@ -68,7 +69,7 @@ class MistakeFinder {
       const EntryId ack = last[What::acknowledged];
       const EntryId end = last.has(What::failed) ? last[What::failed] : last[What::attempt_stopped];
       if (ack == kNoEntry || end < ack || last.has(What::status_unmatched)) continue;
-      const std::span<const BoardStep> steps = worker_at(ack).handler();
+      const std::span<const BoardStep> steps = handler_at(ack).handler();
       const auto is_left = [this](const BoardStep& step) {
         return has_effect(step.role) && !step.undoes && last_write_of(step.effect) == kNoEntry;
       };
@@ -107,8 +108,11 @@ class MistakeFinder {
   }
   [[nodiscard]] const std::string& name_in(EntryId id) const { return name_at(chronicle_[id].detail); }
   [[nodiscard]] bool is_status_in(EntryId id) const { return rules_.statuses.all[chronicle_[id].detail]; }
-  [[nodiscard]] const Part& worker_at(EntryId id) const {
-    return chronicle_.board().parts[index(consumer_of(chronicle_, track_.delivery(chronicle_[id])))];
+  [[nodiscard]] const BoardHandler& handler_at(EntryId id) const {
+    return handler_of(chronicle_, track_.delivery(chronicle_[id]));
+  }
+  [[nodiscard]] std::string actor_at(EntryId id) const {
+    return drafted_handler_words(chronicle_.board(), handler_at(id));
   }
   [[nodiscard]] bool is_same_delivery(EntryId one, EntryId other) const {
     return chronicle_[one].message == chronicle_[other].message &&
@@ -151,7 +155,7 @@ class MistakeFinder {
 
   // The condition that let `write` happen after looking at what `rival` writes. kNoEntry if it had none.
   [[nodiscard]] EntryId check_for(EntryId write, EntryId rival) const {
-    const std::vector<BoardStep>& steps = worker_at(write).steps;
+    const std::vector<BoardStep>& steps = handler_at(write).steps;
     const bool is_repeat = chronicle_[write].detail == chronicle_[rival].detail;
     for (EntryId id = write; is_same_delivery(id, write); id = chronicle_[id].cause) {
       if (chronicle_[id].what != What::condition_met) continue;
@@ -170,7 +174,7 @@ class MistakeFinder {
   [[nodiscard]] Mistake race(EntryId first, EntryId second) const {
     const EntryId check = is_same_delivery(first, second) ? kNoEntry : check_for(second, first);
     if (check == kNoEntry) return {};
-    const std::string &early = worker_at(first).drafted, &late = worker_at(second).drafted;
+    const std::string early = actor_at(first), late = actor_at(second);
     const EntryId other = check_for(first, second);
     if (other == kNoEntry)
       return {say("{1} checked before {2} committed `{3}`", {late, early, name_in(first)}),
@@ -183,11 +187,11 @@ class MistakeFinder {
   // The second write would have happened whatever the first had done. A call can be undone, so it is no
   // decision.
   [[nodiscard]] Mistake blind_write(EntryId first, EntryId second) const {
-    const Part& worker = worker_at(second);
-    const auto step = std::find_if(worker.steps.begin(), worker.steps.end(), [&](const BoardStep& each) {
+    const BoardHandler& handler = handler_at(second);
+    const auto step = std::find_if(handler.steps.begin(), handler.steps.end(), [&](const BoardStep& each) {
       return each.role == StepRole::applies && !each.undoes && each.effect == chronicle_[second].detail;
     });
-    if (!track_.standing.end().is_wrong || step == worker.steps.end() ||
+    if (!track_.standing.end().is_wrong || step == handler.steps.end() ||
         chronicle_[first].part != chronicle_[second].part || is_status_in(first) != is_status_in(second))
       return {};
     // A guarded transition is meant to replace a status, unless the job keeps work that belongs to the old
@@ -196,44 +200,93 @@ class MistakeFinder {
       const auto undoes_it = [&](const BoardStep& each) {
         return each.undoes && each.effect == chronicle_[id].detail;
       };
-      return std::none_of(worker.steps.begin(), worker.steps.end(), undoes_it) &&
+      return std::none_of(handler.steps.begin(), handler.steps.end(), undoes_it) &&
              is_same_delivery(id, first) && track_.standing.stands(chronicle_[id].detail) &&
              !share_an_outcome(chronicle_[id].detail, step->effect);
     };
-    if (worker.drafted == worker_at(first).drafted ||
+    if (actor_at(second) == actor_at(first) ||
         (!step->from.empty() && std::none_of(writes_.begin(), writes_.end(), is_left_over)))
       return {};
-    if (step != worker.steps.begin() && step[-1].role == StepRole::tests) return {};
+    if (step != handler.steps.begin() && step[-1].role == StepRole::tests) return {};
     if (!is_status_in(second) && rules_.statuses.all.any()) return {};
     const char* const words = !is_status_in(second) ? later("{1} wrote `{3}` without checking for `{2}`")
                               : step->from.empty()  ? later("{1} overwrote `{2}` without a guard")
                                                     : later("the guard of {1} let `{3}` replace `{2}`");
-    return {say(words, {worker.drafted, name_in(first), name_in(second)}), {first, second}};
+    return {say(words, {actor_at(second), name_in(first), name_in(second)}), {first, second}};
   }
 
   // Whether the job still needs an effect of the handler of that event.
   [[nodiscard]] bool leaves_work(EntryId id, bool only_its_step) const {
-    const JobEnd& end = track_.standing.end();
-    const std::span<const BoardStep> steps = worker_at(id).steps;
+    const std::span<const BoardStep> steps = handler_at(id).steps;
     const std::span<const BoardStep> own = only_its_step ? steps.subspan(chronicle_[id].detail, 1) : steps;
-    return std::any_of(own.begin(), own.end(), [&](const BoardStep& step) {
-      return has_effect(step.role) ? (step.undoes ? end.not_undone : end.missing)[step.effect]
-                                   : step.role == StepRole::publishes && end.missing.any();
-    });
+    return std::ranges::any_of(own, [this](const BoardStep& step) { return is_needed(step); });
+  }
+
+  // Whether the job lacks an effect, and on a board of services also the message of that `publish`.
+  [[nodiscard]] bool is_owed(const BoardStep& publish) const {
+    const Board& board = chronicle_.board();
+    if (track_.standing.end().missing.none()) return false;
+    if (!board.has_services || publish.destination == kNoDestination) return true;
+    const RouteId route = board.destinations[index(publish.destination)].route;
+    const auto is_sent = [&](EntryId id) {
+      const Entry& entry = chronicle_[id];
+      return entry.what == What::put_in_outbox ? RouteId{entry.detail} == route
+                                               : entry.what == What::stored && entry.route == route;
+    };
+    return leads_to_missing(route) && std::ranges::none_of(chronicle_.entries_of(track_.job), is_sent);
+  }
+
+  [[nodiscard]] bool leads_to_missing(RouteId route) const {
+    const std::vector<Effect>& effects = chronicle_.board().effects_of(track_.job);
+    for (std::size_t at = 0; at < effects.size(); ++at) {
+      if (track_.standing.end().missing[at] &&
+          (chronicle_.board().routes[index(route)].reaches & effects[at].appliers).any())
+        return true;
+    }
+    return false;
+  }
+
+  // Two handlers of a join each skipped their step, because the other's write was not committed yet.
+  [[nodiscard]] Mistake missed_join() const {
+    if (!chronicle_.board().has_services) return {};
+    std::vector<std::pair<EntryId, EntryId>> misses;  // a test, and the later write that it looked for
+    for (const EntryId id : chronicle_.entries_of(track_.job)) {
+      if (chronicle_[id].what != What::step_skipped) continue;
+      const std::vector<BoardStep>& steps = handler_at(id).steps;
+      const BoardStep& test = steps[condition_place(chronicle_[id].detail)];
+      const EntryId write = last_write_of(test.effect);
+      if (test.condition.on != Condition::On::effect || !test.condition.wants || write < id ||
+          is_same_delivery(id, write) || !is_needed(steps[test.condition.guards]))
+        continue;
+      for (const auto& [other_test, other_write] : misses) {
+        if (is_same_delivery(other_test, write) && is_same_delivery(other_write, id))
+          return {say("{1} and {2} each missed the other's write", {actor_at(other_test), actor_at(id)}),
+                  {other_test, id, other_write, write}};
+      }
+      misses.emplace_back(id, write);
+    }
+    return {};
+  }
+
+  // Whether the job lacks what that step does.
+  [[nodiscard]] bool is_needed(const BoardStep& step) const {
+    const JobEnd& end = track_.standing.end();
+    if (has_effect(step.role)) return (step.undoes ? end.not_undone : end.missing)[step.effect];
+    return step.role == StepRole::publishes && is_owed(step);
   }
 
   // Whether a guard on the way to the step that wrote this status rejects it.
   [[nodiscard]] bool shuts_out_retries(EntryId written) const {
-    const Part& worker = worker_at(written);
+    const BoardHandler& handler = handler_at(written);
     const std::uint8_t status = chronicle_[written].detail;
     bool is_rejected = false;
-    for (std::size_t at = 0; at < worker.steps.size(); ++at) {
-      const BoardStep& step = worker.steps[at];
+    for (std::size_t at = 0; at < handler.steps.size(); ++at) {
+      const BoardStep& step = handler.steps[at];
       if (!step.from.empty() && std::count(step.from.begin(), step.from.end(), status) == 0)
         is_rejected = true;
       // The last step of `on_giving_up` leaves no work for a retry.
       if (step.kind->sets_status && step.effect == status)
-        return is_rejected && (at < worker.handler_steps || at + 1 < worker.steps.size());
+        return is_rejected && (at < handler.handler_steps || at + 1 < handler.steps.size());
     }
     return false;
   }
@@ -241,16 +294,16 @@ class MistakeFinder {
   // A status can be committed together with the database's work, but not with the undo of a call. For that,
   // the guard must let a later delivery through.
   [[nodiscard]] Mistake stopped_by_own_status(EntryId written, EntryId stopped) const {
-    const Part& worker = worker_at(stopped);
-    for (const BoardStep& step : worker.steps) {
+    const BoardHandler& handler = handler_at(stopped);
+    for (const BoardStep& step : handler.steps) {
       if (step.role == StepRole::calls && step.undoes && track_.standing.end().not_undone[step.effect])
         return {say("the guard of {1} rejects `{2}`, so no retry undoes `{3}`",
-                    {worker.drafted, name_in(stopped), name_at(step.effect)}),
+                    {actor_at(stopped), name_in(stopped), name_at(step.effect)}),
                 {written, stopped, last_write_of(step.effect)}};
     }
-    for (const BoardStep& step : worker.steps) {
+    for (const BoardStep& step : handler.steps) {
       if (step.undoes && track_.standing.stands(step.effect) &&
-          &step < worker.steps.data() + worker.handler_steps)
+          &step < handler.steps.data() + handler.handler_steps)
         return {
             say("`{1}` was committed before the undo, so its guard stopped the retry", {name_in(written)}),
             {written, stopped}};
@@ -266,11 +319,10 @@ class MistakeFinder {
       if ((what != What::error_ignored && what != What::status_unmatched) ||
           !leaves_work(id, what == What::error_ignored))
         continue;
-      const std::string& worker = worker_at(id).drafted;
+      const std::string worker = actor_at(id);
       if (what == What::error_ignored) return {say("{1} only logged the error", {worker}), {id}};
       const auto own = std::find_if(writes_.begin(), writes_.end(), [&](EntryId write) {
-        return write < id && is_status_in(write) && worker_at(write).drafted == worker &&
-               shuts_out_retries(write);
+        return write < id && is_status_in(write) && actor_at(write) == worker && shuts_out_retries(write);
       });
       if (own != writes_.end()) return stopped_by_own_status(*own, id);
       if (!track_.standing.stands(chronicle_[id].detail))
@@ -334,7 +386,7 @@ std::string why_always_lost(const Chronicle& chronicle, const JobTrack& track) {
   for (const MessageTrack& message : track.messages) {
     for (const DeliveryTrack& each : message.deliveries) {
       if (!each.has(What::attempt_started)) continue;
-      const std::span<const BoardStep> steps = chronicle.part_of(each[What::attempt_started]).handler();
+      const std::span<const BoardStep> steps = handler_of(chronicle, each).handler();
       if (!finds_its_own_key(steps)) continue;
       if (each.has(What::key_recorded) && each[What::key_recorded] < each[What::suppressed])
         return say(

@@ -14,15 +14,30 @@ namespace ackboard {
 namespace {
 
 // Null if the handler calls several parts. A trace does not say to which one a request goes.
-const Part* only_called_part(const Board& board, const Part& consumer) {
+const Part* only_called_part(const Board& board, const BoardHandler& handler) {
   const Part* called = nullptr;
-  for (const BoardStep& step : consumer.steps) {
+  for (const BoardStep& step : handler.steps) {
     if (step.role != StepRole::calls) continue;
     const Part& server = board.parts[index(board.links[index(step.link)].server)];
     if (called != nullptr && called != &server) return nullptr;
     called = &server;
   }
   return called;
+}
+
+// What the words of an event at a store or a broker do not say yet: for which handler or message it happened.
+std::string subject_of_moment(const Chronicle& chronicle, EntryId id, const std::string& words) {
+  const Board& board = chronicle.board();
+  const Entry& entry = chronicle[id];
+  const std::string topic = topic_words(board, entry.route);
+  if (entry.message == kNoMessage) return words.contains(topic) ? "" : topic;
+  if (entry.what == What::sent || entry.what == What::stored) return {};
+  const BoardHandler& handler = entry.delivery > 0 ? *chronicle.handler_at(id) : *board.handler_at(entry);
+  const std::string& worker = board.part_of(handler).name;
+  if (chronicle.part_of(id).role != Role::broker)
+    return handler.name().empty() ? worker : worker + ", `" + handler.name() + '`';
+  if (board.routes[index(entry.route)].takers.size() == 1) return topic;
+  return topic.empty() ? worker : say("{1} for {2}", {topic, worker});
 }
 
 const char* vain_for_message(What gone) {
@@ -48,8 +63,15 @@ std::string MomentWords::of(EntryId id) const {
     say_crash_or_loss(loss, chronicle_, id, job_);
     return loss.outline();
   }
-  const std::string words = of_job(id, entry);
-  const std::string which = which_of(entry.what == What::settled ? chronicle_[entry.cause] : entry);
+  const Board& board = chronicle_.board();
+  std::string words = board.has_services ? of_service(id, entry) : std::string();
+  if (words.empty()) words = of_job(id, entry);
+  std::string which = which_of(entry.what == What::settled ? chronicle_[entry.cause] : entry);
+  // A timeline shows a worker's handler beside its name, so only the other parts need more words.
+  const std::string subject = board.has_services && has_route(entry) && part_of(entry).role != Role::consumer
+                                  ? subject_of_moment(chronicle_, id, words)
+                                  : "";
+  if (!subject.empty()) which = which.empty() ? subject : say("{1}, {2}", {subject, which});
   return which.empty() ? words : words + " (" + which + ")";
 }
 
@@ -82,10 +104,47 @@ std::string MomentWords::applied_words(EntryId id) const {
   return say("applied `{1}`", {effect.name});
 }
 
+// Names the topic, and where a message goes. Empty if the event has its usual words.
+std::string MomentWords::of_service(EntryId id, const Entry& entry) const {
+  const Board& board = chronicle_.board();
+  const std::string topic = has_route(entry) ? topic_words(board, entry.route) : "";
+  const std::string message = topic.empty() ? say("it") : topic;
+  switch (entry.what) {
+    case What::published:
+      if (part_of(entry).role == Role::called) return {};
+      return say(entry.delivery > 1 ? later("published {1} again") : later("published {1}"), {message});
+    case What::stored:
+      return say("stored {1} for {2}", {message, board.part_of(*board.handler_at(entry)).drafted});
+    case What::sent: {
+      const std::string& worker = board.parts[index(consumer_of(chronicle_, track_.delivery(entry)))].name;
+      if (!is_request_route(board, entry.route))
+        return say(entry.delivery > 1 ? later("sent {1} to {2} again") : later("sent {1} to {2}"),
+                   {message, worker});
+      const std::string request = topic.empty() ? say("a request") : say("the request {1}", {topic});
+      return say(entry.delivery > 1 ? later("sent {1} to {2} again") : later("sent {1} to {2}"),
+                 {request, worker});
+    }
+    case What::received:
+      return topic.empty() ? std::string() : say("received {1}", {topic});
+    case What::put_in_outbox: {
+      const std::string written = topic_words(board, RouteId{entry.detail});
+      return written.empty() ? written : say("wrote {1} to its outbox", {written});
+    }
+    case What::step_skipped:
+      return say("{1} and skipped {2}",
+                 {condition_words(chronicle_, track_, entry),
+                  step_name_of(board, job_, chronicle_.handler_at(id)->steps[guarded_place(entry.detail)])});
+    case What::slowed:
+      return chronicle_[entry.cause].what == What::sent ? say("the delivery was delayed") : std::string();
+    default:
+      return {};
+  }
+}
+
 std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
   const PartKind& kind = *part_of(entry).kind;
   const auto phrase = [&](std::string_view english) {
-    return say(phrase_at(chronicle_.board(), entry.part, english));
+    return say(phrase_at(chronicle_.board(), entry, english));
   };
   if (entry.what == claim_events().released && entry.detail != 0)
     return say("deleted the key, which another delivery had written");
@@ -115,7 +174,7 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
       if (entry.delivery > 1) return say("sent it again");
       break;
     case What::called:
-      if (const Part* const called = only_called_part(chronicle_.board(), part_of(entry)))
+      if (const Part* const called = only_called_part(chronicle_.board(), *chronicle_.handler_at(id)))
         return say("called {1}", {called->name});
       break;
     case What::discarded:
@@ -142,7 +201,7 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
                                                                                  : kind.effect.noun)});
       break;
     case What::settled_nothing:
-      if (!is_webhook_part(chronicle_.board(), entry.part)) return of_vain_acknowledgment(id, entry);
+      if (!is_webhook_entry(chronicle_.board(), entry)) return of_vain_acknowledgment(id, entry);
       if (part_of(entry).role != Role::broker)
         return say("could not respond, because the connection was closed");
       break;
@@ -219,7 +278,7 @@ std::string MomentWords::which_of(const Entry& entry) const {
   const MessageTrack& own = track_.message(entry.message);
   std::size_t copy = 0, copies = 0;
   for (const MessageTrack& each : track_.messages) {
-    copies += std::size_t{each.queue == own.queue};
+    copies += std::size_t{each.queue == own.queue && each.route == own.route};
     if (&each == &own) copy = copies;
   }
   if (copies > 1)
@@ -270,12 +329,32 @@ class MomentFinder {
       const EntryId id{static_cast<std::uint32_t>(at)};
       if (chronicle_[id].job == job_) count_held(chronicle_[id]);
       if (hits_its_broker(id) || (at <= index(own.back()) && follows(id))) matters_[at] = true;
-      if (matters_[at]) found.push_back(id);
+      if (matters_[at] && !is_internal(id)) found.push_back(id);
     }
     return found;
   }
 
  private:
+  // A reader sees a request and its response, and not how the producer hands them to its hidden sender. That
+  // a job has the case which a step needs is no event either.
+  [[nodiscard]] bool is_internal(EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    const Board& board = chronicle_.board();
+    switch (entry.what) {
+      case What::published:
+      case What::stored:
+      case What::confirmed:
+        return is_request_route(board, entry.route);
+      case What::subscribed:
+      case What::connection_closed:
+        return chronicle_.part_of(id).sends_requests();
+      case What::condition_met:
+        return !board.cases.empty() && tests_case(*chronicle_.handler_at(id), entry);
+      default:
+        return false;
+    }
+  }
+
   void mark_own(EntryId last) {
     for (std::size_t at = 1; at <= index(last) && keep_going_.at(at); ++at) {
       const EntryId id{static_cast<std::uint32_t>(at)};
@@ -374,7 +453,10 @@ std::vector<Moment> tell_job(const Board& board, std::span<const Entry> trace, J
   std::vector<Moment> moments;
   for (const EntryId id : MomentFinder(chronicle, job, ask).find()) {
     if (!ask.at(moments.size())) break;
-    moments.push_back({id, chronicle[id].at, chronicle[id].part, words.of(id)});
+    const bool is_worker = board.has_services && chronicle.part_of(id).role == Role::consumer;
+    const BoardHandler* const handler = is_worker ? chronicle.handler_at(id) : nullptr;
+    moments.push_back(
+        {id, chronicle[id].at, chronicle[id].part, words.of(id), handler != nullptr ? handler->name() : ""});
   }
   return moments;
 }

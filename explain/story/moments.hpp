@@ -22,6 +22,7 @@ class MomentWords {
   [[nodiscard]] std::string of_connection(const Entry& entry) const;
   [[nodiscard]] std::string applied_words(EntryId id) const;
   [[nodiscard]] std::string of_job(EntryId id, const Entry& entry) const;
+  [[nodiscard]] std::string of_service(EntryId id, const Entry& entry) const;
   [[nodiscard]] std::string which_of(const Entry& entry) const;
   [[nodiscard]] std::string crash_words(const Entry& crash) const;
   [[nodiscard]] std::string of_vain_acknowledgment(EntryId id, const Entry& entry) const;

@@ -13,8 +13,7 @@ namespace {
 std::string distinct_effect_words(const Board& board, const std::vector<Effect>& all, const Effect& effect) {
   const auto is_namesake = [&effect](const Effect& each) { return each.name == effect.name; };
   if (std::count_if(all.begin(), all.end(), is_namesake) == 1) return '`' + effect.name + '`';
-  const Link& link = board.links[index(board.queues[index(effect.queue)].consumers.front())];
-  const std::string& worker = board.parts[index(link.client)].drafted;
+  const std::string& worker = board.part_of(board.handler_of(effect.subscriber)).drafted;
   if (effect.name == EffectWords{}.noun) return say("the effect of {1}", {worker});
   return say("effect `{1}` of {2}", {effect.name, worker});
 }
@@ -35,9 +34,26 @@ bool applies_named_effect(const Board& board, const Part& part) {
     return effect.holder != kNoPart && board.parts[index(effect.holder)].drafted == part.drafted &&
            effect.name != part.kind->effect.noun;
   };
-  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& each) {
-    return std::any_of(each.effects.begin(), each.effects.end(), is_named_here);
-  });
+  return std::ranges::any_of(
+      board.groups, [&](const JobGroup& each) { return std::ranges::any_of(each.effects, is_named_here); });
+}
+
+std::string wrong_case_words(const Board& board, const JobTrack& track) {
+  const EndRules& rules = end_rules_of(board, track.job);
+  const JobEnd& end = track.standing.end();
+  const std::string job = job_text(track.job);
+  if (end.surplus.any()) {
+    return say(rules.job_case.empty() ? later("{1} has {2}, which a job without faults does not keep")
+                                      : later("{1} has {2}, which its case `{3}` must not have"),
+               {job, effect_list(board, track.job, end.surplus), rules.job_case});
+  }
+  if (!end.has_wrong_status) return {};
+  const EffectSet& statuses = rules.statuses.all;
+  return say(rules.job_case.empty()
+                 ? later("{1} ended in the status {2}, but a job without faults ends in {3}")
+                 : later("{1} ended in the status {2}, but its case `{4}` ends in {3}"),
+             {job, effect_list(board, track.job, track.standing.effects() & statuses),
+              effect_list(board, track.job, rules.end & statuses), rules.job_case});
 }
 
 std::string nearest_outcome_words(const Board& board, const JobTrack& track) {
@@ -64,8 +80,7 @@ std::optional<JobId> job_with_wrong_outcome(const Chronicle& chronicle) {
     const JobId job{at};
     const Standing standing = chronicle.standing_of(job);
     if (!standing.end().is_wrong || !is_accepted(chronicle, chronicle.track(job))) continue;
-    const Part& origin = board.parts[index(board.origin_of(board.users_of(job)))];
-    if (!can_still_end_well(board, origin, standing.effects())) return job;
+    if (!can_still_end_well(board, end_rules_of(board, job), standing.effects())) return job;
     if (!first) first = job;
   }
   return first;
@@ -81,7 +96,11 @@ Cause tell_wrong_outcome(const Chronicle& chronicle, const JobTrack& track) {
              {job, effect_list(board, track.job, conflicting)});
     return tell_detour(chronicle, track, head);
   }
-  if (rules.allowed.empty()) return tell_detour(chronicle, track);
+  if (rules.allowed.empty()) {
+    const std::string words = wrong_case_words(board, track);
+    return words.empty() ? tell_detour(chronicle, track)
+                         : tell_detour(chronicle, track, head.say("{1}", {words}));
+  }
   const bool status_matters = (rules.listed & rules.statuses.all).any() ||
                               (!rules.allowed.empty() && nearest_outcome(rules, {}).effects.none());
   if (const EffectSet listed = track.standing.effects() & rules.listed; listed.any()) {

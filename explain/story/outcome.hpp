@@ -19,6 +19,10 @@ bool applies_named_effect(const Board& board, const Part& part);
 // outcomes that its scenario lists.
 std::string nearest_outcome_words(const Board& board, const JobTrack& track);
 
+// "job 2 has `parcel`, which its case `declined` must not have". Empty unless the job has a surplus effect or
+// another status than its case.
+std::string wrong_case_words(const Board& board, const JobTrack& track);
+
 // The first job that counts in `wrong_outcomes`. A job that could not have ended well later comes before one
 // that could.
 std::optional<JobId> job_with_wrong_outcome(const Chronicle& chronicle);

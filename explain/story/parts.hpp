@@ -13,10 +13,13 @@ bool is_accepted(const Chronicle& chronicle, const JobTrack& track);
 // `again`: an entry applied_again.
 Story tell_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again);
 
-// The effects that the job lacks, by their place in Part::effects of its broker, if it was accepted and
+// The effects that the job lacks, by their place in JobGroup::effects, if it was accepted and
 // nothing holds it any more; else none. A job that is to have no effect lacks one all the same: whatever it
 // was to be is lost.
 std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrack& track);
+// The first subscriber that applies the effect. For a job without effects, it is the first that gets the job.
+SubscriberId first_applier(const Board& board, JobId job, std::size_t effect);
+
 Story tell_lost_write(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect);
 
 // Adds the clauses that say why a broker dropped the message.

@@ -27,14 +27,15 @@ void say_why_it_moved(StoryDraft& draft, const Chronicle& chronicle, const Deliv
          chronicle[id].what == What::subscribed || chronicle[id].what == What::reconnected) {
     id = chronicle[id].cause;
   }
-  const std::string& who = chronicle.part_of(id).name;
+  const std::string who = chronicle.actor_of(id);
   if (chronicle[id].what == What::crashed) {
     draft.say("{1} crashed {2}", {who, at_time(id)});
-    const JobId job = chronicle[chronicle[id].cause].job;
+    const Entry& handled = chronicle.before_crash(id);
+    const JobId job = handled.job;
     if (job == delivery.job) {
       draft.extend("{1} {2}", {crash_place(chronicle, chronicle[id])});
     } else if (job != kNoJob) {
-      draft.extend("{1} on {2}", {job_words(job)});
+      draft.extend("{1} on {2}", {message_words(chronicle.board(), handled)});
     }
   } else if (chronicle[id].what == What::heartbeats_lost) {
     draft.say("the session of {1} timed out {2}", {who, at_time(id)});

@@ -44,13 +44,13 @@ void say_crash(StoryDraft& draft, const Chronicle& chronicle, EntryId id, JobId 
   // The job whose step or crossing it followed, if it was another one.
   const JobId job = crash.cause == kNoEntry ? kNoJob : chronicle[crash.cause].job;
   draft.say("{1} crashed {2} {3}",
-            {part.role == Role::broker ? broker_words(chronicle.board(), crash.part) : part.name, at_time(id),
-             crash_place(chronicle, crash, job == own ? kNoJob : job)});
+            {part.role == Role::broker ? broker_words(chronicle.board(), crash.part) : chronicle.actor_of(id),
+             at_time(id), crash_place(chronicle, crash, job == own ? kNoJob : job)});
 }
 
 bool repeats(const Entry& entry, const Entry& lost) {
   const bool is_publish = lost.what == What::publish_lost || lost.what == What::confirm_lost;
-  if (is_publish) return entry.what == What::published && entry.job == lost.job;
+  if (is_publish) return entry.what == What::published && entry.job == lost.job && entry.route == lost.route;
   return entry.what == What::sent && entry.message == lost.message;
 }
 
@@ -73,9 +73,10 @@ void say_crash_or_loss(StoryDraft& draft, const Chronicle& chronicle, EntryId id
   } else if (lost.own == nullptr) {
     say_trouble(draft, chronicle, id);
   } else if (entry.job == own) {
-    draft.say(phrase_at(chronicle.board(), entry.part, lost.own), {at_time(id)});
+    draft.say(phrase_at(chronicle.board(), entry, lost.own), {at_time(id)});
   } else {
-    draft.say(phrase_at(chronicle.board(), entry.part, lost.of_another), {job_words(entry.job), at_time(id)});
+    draft.say(phrase_at(chronicle.board(), entry, lost.of_another),
+              {message_words(chronicle.board(), entry), at_time(id)});
   }
 }
 
@@ -157,15 +158,17 @@ void say_why_unconfirmed(StoryDraft& draft, const Chronicle& chronicle, const Pu
     const EntryId crash = crash_between(chronicle, publisher, before.published, then);
     if (crash != kNoEntry)
       return void(
-          draft.say(chronicle.part_of(then).role == Role::relay
+          draft.say(chronicle.board().has_services && chronicle.part_of(then).role != Role::relay
+                        ? later("{1} crashed {2}")
+                    : chronicle.part_of(then).role == Role::relay
                         ? later("{1} crashed {2} before it had marked it as sent")
                         : later("{1} crashed {2} before the <ack> of the message that it was handling"),
-                    {chronicle.part_of(then).name, at_time(crash)}));
+                    {chronicle.actor_of(crash), at_time(crash)}));
     if (chronicle[chronicle[then].cause].what == What::put_in_outbox)
       return void(draft.say("it was put into the outbox once more {1}", {at_time(chronicle[then].cause)}));
     const bool is_same_attempt = chronicle[then].cause == chronicle[before.published].cause;
     if (chronicle.part_of(then).role == Role::consumer && !is_same_attempt)
-      return void(draft.say("{1} handled the message before it once more", {chronicle.part_of(then).name}));
+      return void(draft.say("{1} handled the message before it once more", {chronicle.actor_of(then)}));
   }
   const std::string users = users_words(chronicle.board(), chronicle[before.published].part);
   const EntryId cause = chronicle[then].cause;
@@ -228,8 +231,13 @@ void say_publish_of_users(StoryDraft& draft, const Chronicle& chronicle, EntryId
   if (asked_again_before(chronicle, published) != kNoEntry ||
       chronicle.part_of(published).role == Role::called)
     return void(draft.mention(published));
-  draft.clause().say("{1} published it again {2}",
-                     {users_words(chronicle.board(), chronicle[published].part), at_time(published)});
+  const Board& board = chronicle.board();
+  const std::string topic = topic_words(board, chronicle[published].route);
+  const bool is_producer = chronicle.part_of(published).role == Role::publisher;
+  const std::string who =
+      is_producer ? users_words(board, chronicle[published].part) : chronicle.actor_of(published);
+  if (topic.empty()) return void(draft.clause().say("{1} published it again {2}", {who, at_time(published)}));
+  draft.clause().say("{1} published {2} again {3}", {who, topic, at_time(published)});
 }
 
 }  // namespace
@@ -252,11 +260,9 @@ void say_published_again(StoryDraft& draft, const Chronicle& chronicle, const Jo
 }
 
 std::size_t publish_before(const Chronicle& chronicle, const JobTrack& track, std::size_t publish) {
-  const auto broker_of = [&](std::size_t at) {
-    return broker_of_publish(chronicle.board(), chronicle[track.publishes[at].published]);
-  };
+  const auto route_of = [&](std::size_t at) { return chronicle[track.publishes[at].published].route; };
   for (std::size_t before = publish; before-- > 0;) {
-    if (broker_of(before) == broker_of(publish)) return before;
+    if (route_of(before) == route_of(publish)) return before;
   }
   return publish;
 }
@@ -274,12 +280,17 @@ void Road::add_comebacks(const MessageTrack& message, std::uint32_t number) {
 
 std::size_t Road::say_publishes(std::size_t last) {
   constexpr std::size_t kMost = 4;
-  std::size_t told = 0;
+  std::size_t told = 0, repeats = 0;
+  const bool counts_all = !chronicle_.board().has_services;
   for (std::size_t at = 1; at <= last && has_come(track_.publishes[at].published); ++at) {
-    if (at < kMost) say_publish_after(at);
+    repeats += std::size_t{counts_all || chronicle_[track_.publishes[at].published].delivery > 1};
+    if (repeats < kMost) say_publish_after(at);
     told = at;
   }
-  if (told >= kMost) draft_.clause().say("it was published {1} in all", {times_text(told + 1)});
+  if (repeats >= kMost) {
+    counts_all ? draft_.clause().say("it was published {1} in all", {times_text(told + 1)})
+               : draft_.clause().say("its messages were published again {1} in all", {times_text(repeats)});
+  }
   return told;
 }
 
@@ -323,6 +334,7 @@ void Road::say_publish(EntryId id, const char* words) {
   if (!has_come(id)) return;
   say_meanwhile(id);
   draft_.clause().say(words, {at_time(id)});
+  name_message(draft_, chronicle_.board(), chronicle_[id]);
 }
 
 void Road::add_losses(bool crashes_only, EntryId limit) {

@@ -25,7 +25,7 @@ bool awaits_confirms(const Part& users);
 void say_why_unconfirmed(StoryDraft& draft, const Chronicle& chronicle, const PublishTrack& publish,
                          EntryId then);
 
-// The job's previous publish to the same broker, as an index into JobTrack::publishes; `publish` itself if it
+// The job's previous publish on the same route, as an index into JobTrack::publishes; `publish` itself if it
 // is the first.
 std::size_t publish_before(const Chronicle& chronicle, const JobTrack& track, std::size_t publish);
 

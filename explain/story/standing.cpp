@@ -11,10 +11,11 @@ Standing::Standing(const Board& board, JobId job)
 void Standing::read(EntryId id, const Entry& entry) {
   if (board_ != nullptr && board_->has_statuses) follow_handler(entry);
   switch (entry.what) {
-    case What::attempt_started:
-      if (!rules_->obligations.empty())
-        queues_[entry.message] = board_->links[index(board_->parts[index(entry.part)].links.front())].queue;
-      return;
+    case What::giving_up:
+    case What::selected:
+      if (!board_->has_services) return;
+      effects_.had_recovery = true;
+      break;
     case What::waived:
       effects_.waived[entry.detail] = true;
       return;
@@ -42,7 +43,7 @@ void Standing::read(EntryId id, const Entry& entry) {
 
 void Standing::follow_handler(const Entry& entry) {
   const std::pair delivery{entry.message, entry.delivery};
-  if (entry.what == What::attempt_started) progress_[delivery] = {entry.part};
+  if (entry.what == What::attempt_started) progress_[delivery] = {board_->handler_at(entry)};
   if (entry.what == What::giving_up) progress_[delivery].passed = (std::uint64_t{1} << entry.detail) - 1;
   if (entry.what == What::step_skipped)
     progress_[delivery].passed |= std::uint64_t{1} << guarded_place(entry.detail);
@@ -55,7 +56,8 @@ void Standing::change(const Entry& entry, bool is_undo) {
   if (stands(entry.detail) == (row.count > 0)) return;
   effects_.standing.flip(entry.detail);
   row.is_declined = false;
-  if (const auto queue = queues_.find(entry.message); queue != queues_.end()) row.changed_by = queue->second;
+  if (!rules_->obligations.empty())
+    row.changed_by = board_->routes[index(entry.route)].subscriber_in(entry.queue);
 }
 
 void Standing::change_status(const Entry& entry) {
@@ -63,8 +65,8 @@ void Standing::change_status(const Entry& entry) {
   effects_.standing = (effects_.standing & ~rules.all).set(entry.detail);
   if (entry.what == What::applied) effects_.applied[entry.detail] = true;
   Progress& own = progress_[{entry.message, entry.delivery}];
-  if (own.worker == kNoPart) return;
-  const std::vector<BoardStep>& steps = board_->parts[index(own.worker)].steps;
+  if (own.handler == nullptr) return;
+  const std::vector<BoardStep>& steps = own.handler->steps;
   // A write that arrives after its handler has given up finds only passed steps, and takes the last.
   std::size_t writer = 0;
   for (std::size_t at = 0; at < steps.size(); ++at) {

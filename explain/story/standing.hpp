@@ -40,11 +40,11 @@ class Standing {
   struct Row {
     bool is_declined = false;
     std::uint32_t count = 0;
-    std::optional<QueueId> changed_by;  // as in UndoRow
+    std::optional<SubscriberId> changed_by;  // as in UndoRow
   };
   // A trace names the status that a delivery wrote, but not the step. It is the first that is still to come.
   struct Progress {
-    PartId worker = kNoPart;
+    const BoardHandler* handler = nullptr;
     std::uint64_t passed = 0;  // bit i: step i was skipped or given up, or has written its status
   };
   void follow_handler(const Entry& entry);
@@ -55,7 +55,7 @@ class Standing {
   const Board* board_ = nullptr;
   const EndRules* rules_ = nullptr;
   std::vector<Row> rows_;
-  std::map<MessageId, QueueId> queues_;                               // only if the rules have obligations
+
   std::map<std::pair<MessageId, std::uint32_t>, Progress> progress_;  // by delivery; only with statuses
   JobEffects effects_;
   JobEnd end_;

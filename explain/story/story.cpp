@@ -142,8 +142,13 @@ std::vector<ExplainedMiss> tell_missed_goals(const RunRecipe& recipe, std::span<
 
 namespace {
 
-bool is_hit_at_crossing(const Entry& entry, const FaultPoint& point, const JobTrack& track) {
-  if (entry.job != point.job || entry.what != loss_of(Crossing{point.what})) return false;
+bool is_hit_at_crossing(const Board& board, const Entry& entry, const FaultPoint& point,
+                        const JobTrack& track) {
+  const What what = point.question == Question::travelling ? What::slowed : loss_of(Crossing{point.what});
+  if (entry.job != point.job || entry.what != what) return false;
+  if (board.has_services &&
+      (entry.route != point.route || (entry.message != kNoMessage && index(entry.queue) != point.queue)))
+    return false;
   if (entry.message == kNoMessage) return entry.delivery == point.copy;
   return track.message(entry.message).copy == point.copy && entry.delivery == point.number;
 }
@@ -177,6 +182,14 @@ EntryId hit_at_moment(const Chronicle& chronicle, const Injection& fault) {
   return hit == trace.end() ? kNoEntry : EntryId{static_cast<std::uint32_t>(hit - trace.begin() + 1)};
 }
 
+// False only if the event and the point are known to belong to different handlers.
+bool is_in_handler_of(const Chronicle& chronicle, EntryId id, const FaultPoint& point) {
+  const Board& board = chronicle.board();
+  const BoardHandler* const own =
+      board.has_services && point.has_delivery() ? chronicle.handler_at(id) : nullptr;
+  return own == nullptr || own->subscriber == board.subscriber_at(point);
+}
+
 // Of several crashes at such a place the one at this job is it, if there is one.
 EntryId hit_of(const Chronicle& chronicle, const FaultPoint& point) {
   const bool crosses = is_of_link(point.question) && point.question != Question::membership;
@@ -186,10 +199,10 @@ EntryId hit_of(const Chronicle& chronicle, const FaultPoint& point) {
   for (std::size_t at = 1; at <= chronicle.trace().size(); ++at) {
     const EntryId id{static_cast<std::uint32_t>(at)};
     const Entry& entry = chronicle[id];
-    const bool is_it = crosses   ? is_hit_at_crossing(entry, point, track)
+    const bool is_it = crosses   ? is_hit_at_crossing(chronicle.board(), entry, point, track)
                        : crashes ? is_hit_by_crash(entry, point)
                                  : is_hit_otherwise(entry, point);
-    if (!is_it) continue;
+    if (!is_it || (!crosses && !is_in_handler_of(chronicle, id, point))) continue;
     if (hit == kNoEntry) hit = id;
     const bool is_of_job = entry.cause != kNoEntry && chronicle[entry.cause].job == point.job;
     if (!crashes || is_of_job) return id;
@@ -238,9 +251,24 @@ std::string tell_untold_faults(const Board& board, std::span<const Entry> trace,
 
 namespace {
 
+bool is_at_worker(const Board& board, const FaultPoint& point) {
+  return !is_of_link(point.question) && board.parts[point.place].role == Role::consumer;
+}
+
+// The point's part, and the handler if it is a worker.
+std::string place_words(const Board& board, const FaultPoint& point) {
+  return with_handler(board.parts[point.place].name,
+                      is_at_worker(board, point) ? board.handler_at(point) : nullptr);
+}
+
 // "job 4, delivery 1": what is the first of its kind anyway is left out.
-std::string subject(const FaultPoint& point, bool is_publish) {
-  std::string text = say("job {1}", {job_number(point.job)});
+std::string subject(const Board& board, const FaultPoint& point, bool is_publish) {
+  std::string text = job_text(point.job);
+  // The name of a handler stands beside its worker, and is usually its topic.
+  const BoardHandler* const handler = is_at_worker(board, point) ? board.handler_at(point) : nullptr;
+  const std::string& topic = board.routes[index(point.route)].topic;
+  if (!topic.empty() && (handler == nullptr || handler->name() != topic))
+    text = say("{1} of {2}", {topic_words(board, point.route), text});
   if (point.copy > 1)
     text = is_publish ? say("{1}, publish {2}", {text, point.copy})
                       : say("{1}, message {2}", {text, point.copy});
@@ -267,30 +295,35 @@ const char* words_of(Crossing crossing) {
 }
 
 // A file has no step for a condition, only the `if` or `unless` of another step.
-std::string stated_step_name(const Part& part, std::size_t place) {
-  const BoardStep& step = part.steps[place];
+std::string stated_step_name(const BoardHandler& handler, std::size_t place) {
+  const BoardStep& step = handler.steps[place];
   if (step.role != StepRole::tests) return std::string(step.kind->name);
-  return say("{1}'s condition", {part.steps[step.condition.guards].kind->name});
+  return say("{1}'s condition", {handler.steps[step.condition.guards].kind->name});
 }
 
-std::string step_name(const Part& part, const FaultPoint& point) {
-  const std::string name = stated_step_name(part, point.step);
-  return point.step < part.handler_steps ? name : say("{1} (in on_giving_up)", {name});
+std::string step_name(const Board& board, const FaultPoint& point) {
+  const BoardHandler& handler = *board.handler_at(point);
+  const std::string name = stated_step_name(handler, point.step);
+  return point.step < handler.handler_steps ? name : say("{1} (in on_giving_up)", {name});
 }
 
-std::string crossing_words(const Board& board, const FaultPoint& point) {
+std::string crossing_words(const Board& board, const Injection& fault) {
+  const FaultPoint& point = fault.point;
   const Crossing what{point.what};
   const Link& link = board.links[point.place];
   const bool asks = what == Crossing::request || what == Crossing::answer;
   FaultPoint named = point;
   if (what == Crossing::delivery) named.number = 0;  // "the delivery of job 4, delivery 2" would say it twice
-  std::string job = subject(named, what == Crossing::publish || what == Crossing::confirm);
+  std::string job = subject(board, named, what == Crossing::publish || what == Crossing::confirm);
   if (point.request > 1) job = say("{1}, request {2}", {job, point.request});
-  if (asks) job = say("{1}, step {2}", {job, step_name(board.parts[index(link.client)], point)});
+  if (asks) job = say("{1}, step {2}", {job, step_name(board, point)});
   const std::string crossing = asks && point.request == 0  // it has no answer
                                    ? say("the rollback of {1}", {job})
                                    : say(phrase_at(board, link.server, words_of(what)), {job, point.number});
   const bool has_comma = crossing.find(',') != std::string::npos;
+  if (point.question == Question::travelling)
+    return say(has_comma ? later("hold back {1}, on {2} for {3}") : later("hold back {1} on {2} for {3}"),
+               {crossing, link.name, exact_text(fault.amount)});
   if (point.question == Question::connection)
     return has_comma ? say("disconnect during {1}, on {2}", {crossing, link.name})
                      : say("disconnect during {1} on {2}", {crossing, link.name});
@@ -299,29 +332,26 @@ std::string crossing_words(const Board& board, const FaultPoint& point) {
 }
 
 std::string step_words(const Board& board, const FaultPoint& point) {
-  const Part& part = board.parts[point.place];
-  const auto alike = std::count_if(part.steps.begin(), part.steps.end(),
-                                   [&](const BoardStep& step) { return step.kind_index == point.what; });
-  std::string step = step_name(part, point);
-  if (alike > 1 && point.step < part.handler_steps)
-    step = say("{1} (step {2})", {step, part.steps[point.step].stated + 1});
+  const BoardHandler& handler = *board.handler_at(point);
+  const auto alike = std::ranges::count(handler.steps, point.what, &BoardStep::kind_index);
+  std::string step = step_name(board, point);
+  if (alike > 1 && point.step < handler.handler_steps)
+    step = say("{1} (step {2})", {step, handler.steps[point.step].stated + 1});
   return say(
       point.after ? later("crash {1} after step {2} of {3}") : later("crash {1} before step {2} of {3}"),
-      {part.name, step, subject(point, false)});
+      {place_words(board, point), step, subject(board, point, false)});
 }
 
 std::string step_that_asked(const Board& board, const FaultPoint& point) {
-  for (const LinkId link : board.parts[point.place].links) {
-    const Part& client = board.parts[index(board.links[index(link)].client)];
-    if (point.step < client.steps.size()) return stated_step_name(client, point.step);
-  }
-  return {};
+  const BoardHandler* const handler = board.handler_at(point);
+  return handler != nullptr && point.step < handler->steps.size() ? stated_step_name(*handler, point.step)
+                                                                  : "";
 }
 
 std::string handled_words(const Board& board, const FaultPoint& point) {
-  const std::string& part = board.parts[point.place].name;
+  const std::string part = place_words(board, point);
   const auto of_job = [&](const char* words) {
-    return say(phrase_at(board, PartId{point.place}, words), {part, subject(point, false)});
+    return say(phrase_at(board, PartId{point.place}, words), {part, subject(board, point, false)});
   };
   // The first connection is there from the start, so connection 2 is the first that comes after a loss.
   const auto of_connection = [&](const char* words) {
@@ -329,9 +359,9 @@ std::string handled_words(const Board& board, const FaultPoint& point) {
   };
   switch (Handled{point.what}) {
     case Handled::publish:
-      return say("crash {1} just after it received the publish of {2}", {part, subject(point, true)});
+      return say("crash {1} just after it received the publish of {2}", {part, subject(board, point, true)});
     case Handled::confirm:
-      return say("crash {1} just after it received the confirm of {2}", {part, subject(point, true)});
+      return say("crash {1} just after it received the confirm of {2}", {part, subject(board, point, true)});
     case Handled::acknowledgment:
       return of_job(later("crash {1} just after it received the acknowledgment of {2}"));
     case Handled::lease_end:
@@ -346,10 +376,10 @@ std::string handled_words(const Board& board, const FaultPoint& point) {
       return of_job(later("crash {1} just after it received {2}"));
     case Handled::request:
       return say("crash {1} just after it received the request from step {2} of {3}",
-                 {part, step_that_asked(board, point), subject(point, false)});
+                 {part, step_that_asked(board, point), subject(board, point, false)});
     case Handled::work:
       return say("crash {1} just after it processed the request from step {2} of {3}",
-                 {part, step_that_asked(board, point), subject(point, false)});
+                 {part, step_that_asked(board, point), subject(board, point, false)});
     case Handled::reconnection:
       break;
   }
@@ -360,10 +390,10 @@ std::string failure_words(const Board& board, const FaultPoint& point) {
   const Part& part = board.parts[point.place];
   if (part.role != Role::called)
     return say("let step {1} of {2} fail at {3}",
-               {step_name(board.parts[point.place], point), subject(point, false), part.name});
+               {step_name(board, point), subject(board, point, false), place_words(board, point)});
   return say(point.after ? later("let {1} process {2} and then return an error")
                          : later("let {1} return an error for {2}"),
-             {part.name, subject(point, false)});
+             {part.name, subject(board, point, false)});
 }
 
 std::string moment_fault_words(const Board& board, const Injection& fault) {
@@ -394,10 +424,11 @@ std::string fault_words(const Board& board, const Injection& fault) {
   switch (point.question) {
     case Question::crossing:
     case Question::connection:
-      return crossing_words(board, point);
+    case Question::travelling:
+      return crossing_words(board, fault);
     case Question::membership:
       return say("rebalance before the acknowledgment of {1} comes from {2}",
-                 {subject(point, false), board.parts[index(board.links[point.place].client)].name});
+                 {subject(board, point, false), board.parts[index(board.links[point.place].client)].name});
     case Question::step_boundary:
       return step_words(board, point);
     case Question::answering:
@@ -410,22 +441,22 @@ std::string fault_words(const Board& board, const Injection& fault) {
         return say("let {1} decline every `{2}` of job {3}",
                    {board.parts[point.place].name, std::string(effect_of_call(board, point)),
                     job_number(point.job)});
-      return say(
-          point.number > 1 ? later("let step {1} fail at every further delivery of job {2} until {3}")
-                           : later("let step {1} fail at every delivery of job {2} until {3}"),
-          {step_name(board.parts[point.place], point), job_number(point.job), exact_text(fault.at - kStart)});
+      return say(point.number > 1 ? later("let step {1} fail at every further delivery of job {2} until {3}")
+                                  : later("let step {1} fail at every delivery of job {2} until {3}"),
+                 {board.has_services ? say("{1} of {2}", {step_name(board, point), place_words(board, point)})
+                                     : step_name(board, point),
+                  job_number(point.job), exact_text(fault.at - kStart)});
     case Question::pausing:
       return say("pause {1} for {2} before step {3} of {4}",
-                 {board.parts[point.place].name, exact_text(fault.amount),
-                  step_name(board.parts[point.place], point), subject(point, false)});
+                 {place_words(board, point), exact_text(fault.amount), step_name(board, point),
+                  subject(board, point, false)});
     case Question::moment:
       return moment_fault_words(board, fault);
     case Question::working:
-      return say("slow {1} at {2}", {board.parts[point.place].name, subject(point, false)});
+      return say("slow {1} at {2}", {place_words(board, point), subject(board, point, false)});
     case Question::asking_again:
       return say("let the client retry job {1} after {2}", {job_number(point.job), exact_text(fault.amount)});
     case Question::event_handled:
-    case Question::travelling:
     case Question::routing:
       break;
   }

@@ -89,14 +89,17 @@ Cause cause_of(const Story& story);
 // Why a measure other than those came out as it did: the job that decided it, and what happened to it.
 // Empty if no job did. For a violated goal, call tell_violation(), which also explains times and costs.
 // `goes_on`: the trace is the beginning of a run that never settles.
-Cause tell_cause(const Board& board, std::span<const Entry> trace, ToldBy told_by, bool goes_on = false);
+// If `producer` names one, only its jobs count.
+Cause tell_cause(const Board& board, std::span<const Entry> trace, ToldBy told_by, bool goes_on = false,
+                 std::string_view producer = {});
 
 // One line of the story of a job: what happened at a part, to the job or to a connection that mattered to it.
 struct Moment {
   EntryId entry = kNoEntry;
   Time at{};
   PartId part = kNoPart;
-  std::string words;  // "sent it again (delivery 2)"
+  std::string words;      // "sent it again (delivery 2)"
+  std::string handler{};  // the name of the part's handler that acts, if it has one
 };
 
 // In the order of time. `keep_going` is asked now and then; once it says no, some are missing.

@@ -196,8 +196,7 @@ Cause tell_overdraft(const Chronicle& chronicle) {
   draft.say("{1} fell to {2} {3}, below its minimum of {4}",
             {total_words(board, entry->job, entry->detail), value_after(chronicle, id), at_time(id),
              std::to_string(board.users_of(entry->job).minimum.value_or(0))});
-  const std::vector<BoardStep>& steps =
-      board.parts[index(consumer_of(chronicle, chronicle.track(entry->job).delivery(*entry)))].steps;
+  const std::vector<BoardStep>& steps = chronicle.handler_at(id)->steps;
   const bool is_tested = std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
     return step.condition.on == Condition::On::enough && steps[step.condition.guards].effect == entry->detail;
   });

@@ -26,8 +26,7 @@ EntryId trouble_from(const Chronicle& chronicle, EntryId id, bool is_failure) {
 
 // A restarted worker last lost its connection by its own crash, but cannot reconnect because of another's.
 EntryId crash_of_step_server(const Chronicle& chronicle, EntryId failed) {
-  const Part& consumer = chronicle.part_of(failed);
-  for (const BoardStep& step : consumer.steps) {
+  for (const BoardStep& step : chronicle.handler_at(failed)->steps) {
     if (step.link == kNoLink) continue;
     const PartId server = chronicle.board().links[index(step.link)].server;
     const EntryId up = chronicle.last_event(What::restarted, server, kNoEntry, failed);
@@ -46,14 +45,16 @@ void say_missing_effect(StoryDraft& draft, const Chronicle& chronicle, EntryId m
   draft.say(applied == entries.end() ? later("{1} required `{2}` {3}, which was never committed")
             : *applied < missing     ? later("{1} required `{2}` {3} after it was undone or replaced")
                                      : later("{1} required `{2}` {3} before it was committed"),
-            {chronicle.part_of(missing).drafted, chronicle.board().effects_of(entry.job)[entry.detail].name,
-             at_time(missing)});
+            {with_handler(
+                 chronicle.part_of(missing).drafted,
+                 chronicle.part_of(missing).role == Role::consumer ? chronicle.handler_at(missing) : nullptr),
+             chronicle.board().effects_of(entry.job)[entry.detail].name, at_time(missing)});
 }
 
 }  // namespace
 
 // Counts only the steps whose response the handler had, which are those among the causes of its entry.
-std::size_t step_in_progress(const Chronicle& chronicle, EntryId id, const Part& consumer) {
+std::size_t step_in_progress(const Chronicle& chronicle, EntryId id, const BoardHandler& handler) {
   std::vector<std::pair<What, std::uint8_t>> events;
   for (; id != kNoEntry && chronicle[id].what != What::attempt_started; id = chronicle[id].cause) {
     const What what = chronicle[id].what;
@@ -63,10 +64,10 @@ std::size_t step_in_progress(const Chronicle& chronicle, EntryId id, const Part&
     }
     events.emplace_back(what == What::recognized ? What::applied : what, chronicle[id].detail);
   }
-  StepCount count;
+  StepCount count(chronicle.board(), handler);
   std::for_each(events.rbegin(), events.rend(),
                 [&count](const auto& event) { count.read(event.first, event.second); });
-  return count.current(consumer);
+  return count.current();
 }
 
 EntryId trouble_behind(const Chronicle& chronicle, EntryId entry) {
@@ -84,7 +85,21 @@ EntryId trouble_before(const Chronicle& chronicle, EntryId entry) {
 void say_trouble(StoryDraft& draft, const Chronicle& chronicle, EntryId trouble, EntryId since) {
   const Entry& entry = chronicle[trouble];
   const Part& part = chronicle.part_of(trouble);
-  const std::string who = part.role == Role::broker ? broker_words(chronicle.board(), entry.part) : part.name;
+  const std::string who =
+      part.role == Role::broker ? broker_words(chronicle.board(), entry.part) : chronicle.actor_of(trouble);
+  if (chronicle.board().has_services && entry.what == What::slowed &&
+      chronicle[entry.cause].what == What::sent) {
+    const Board& board = chronicle.board();
+    draft.say(is_request_route(board, entry.route) ? later("the request of {1} to {2} was held back {3}")
+                                                   : later("the delivery of {1} to {2} was held back {3}"),
+              {message_words(board, entry), board.part_of(*chronicle.handler_at(trouble)).drafted,
+               at_time(trouble)});
+    return;
+  }
+  if (chronicle.board().has_services && entry.what == What::slowed && entry.message == kNoMessage &&
+      chronicle[entry.cause].what == What::published)
+    return void(draft.say("the publish of {1} was held back {2}",
+                          {message_words(chronicle.board(), chronicle[entry.cause]), at_time(trouble)}));
   if (entry.what == What::crashed && trouble < since)
     return void(draft.say("{1} was down", {who}).mention(trouble));
   if (entry.what == What::effect_missing) return say_missing_effect(draft, chronicle, trouble);
@@ -116,15 +131,16 @@ void say_timeout(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTr
   const EntryId killed = chronicle.timeout_of(delivery);
   const Entry& entry = chronicle[killed];
   const Part& worker = chronicle.part_of(killed);
-  draft.say("{1} reached its timeout of {2} {3}",
-            {worker.drafted, exact_text(timeout_of_worker(worker)), at_time(killed)});
+  const BoardHandler& handler = *chronicle.handler_at(killed);
+  draft.say("{1} reached its timeout of {2} {3}", {drafted_handler_words(chronicle.board(), handler),
+                                                   exact_text(timeout_of_worker(worker)), at_time(killed)});
   if (!delivery.has(What::timed_out)) {
     draft.extend(delivery.has(What::attempt_started) ? later("{1} on {2}, which failed the whole batch")
                                                      : later("{1} on {2}, before its turn in the batch"),
                  {job_words(entry.job)});
-  } else if (const std::size_t step = step_in_progress(chronicle, killed, worker);
-             step < worker.steps.size()) {
-    draft.extend("{1} during {2}", {step_words(worker, step)});
+  } else if (const std::size_t step = step_in_progress(chronicle, killed, handler);
+             step < handler.steps.size()) {
+    draft.extend("{1} during {2}", {step_words(handler, step)});
     if (std::max(delivery[What::applied], delivery[What::applied_again]) > killed)
       draft.extend("{1}, whose request went on");
   }

@@ -29,7 +29,7 @@ void say_timeout(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTr
 
 // The index of the consumer's step that was in progress after this entry of its attempt, or one past the last
 // if the trace does not show it.
-std::size_t step_in_progress(const Chronicle& chronicle, EntryId id, const Part& consumer);
+std::size_t step_in_progress(const Chronicle& chronicle, EntryId id, const BoardHandler& handler);
 
 // Returns kEndless if the worker has no `timeout`.
 Duration timeout_of_worker(const Part& worker);

@@ -66,8 +66,9 @@ void VersionHistory::read_write(EntryId id) {
 }
 
 const std::vector<BoardStep>& VersionHistory::steps_behind(EntryId id) const {
-  while (id != kNoEntry && chronicle_[id].what != What::attempt_started) id = chronicle_[id].cause;
-  return chronicle_.part_of(id).steps;
+  static const std::vector<BoardStep> kNoSteps;
+  const BoardHandler* const handler = chronicle_.handler_at(chronicle_.attempt_behind(id));
+  return handler != nullptr ? handler->steps : kNoSteps;
 }
 
 }  // namespace ackboard

@@ -34,6 +34,8 @@ constexpr std::pair<std::string_view, std::string_view> kWebhookPhrases[] = {
     {"{1} is still held by the broker", later("{1} has no 2xx response yet")},
     {"{1}, because its handler never sends <an ack>", later("{1}, because its handler never responds")},
     {"{1}, and no step sends <an ack>", later("{1}, and no step responds")},
+    {"{1} <acked it> {2} before its work was done", later("{1} returned 2xx {2} before its work was done")},
+    {"{1} <acked it> anyway {2}", later("{1} returned 2xx anyway {2}")},
     // A job's timeline.
     {"<acked it>", later("returned 2xx")},
     {"the <ack> was lost", later("the 2xx response was lost")},
@@ -45,6 +47,19 @@ constexpr std::pair<std::string_view, std::string_view> kWebhookPhrases[] = {
     {"dead-lettered it", later("gave up on it, and listed it as failed")},
     {"had it moved out of its dead-letter queue", later("was asked to redeliver it")},
 };
+
+// The same for the requests of a producer. These rows come first.
+constexpr std::pair<std::string_view, std::string_view> kRequestPhrases[] = {
+    {"delivery {2} of {1}", later("attempt {2} at the request of {1}")},
+    {"its delivery was lost {1}", later("its request was lost {1}")},
+    {"the delivery of {1} was lost {2}", later("the request of {1} was lost {2}")},
+    {"the delivery was lost", later("the request was lost")},
+    {"{1} delivered the {2} copy {3}", later("{1} sent the {2} request {3}")},
+};
+
+PartId holder_of_entry(const Board& board, const Entry& entry) {
+  return entry.message == kNoMessage ? entry.part : board.queues[index(entry.queue)].broker;
+}
 
 class FailedSend {
  public:
@@ -103,7 +118,9 @@ class FailedSend {
     if (came_first(What::acknowledgment_lost)) {
       draft_.say("its 2xx response was lost {1}", {at_time(delivery_[What::acknowledgment_lost])});
     } else if (came_first(What::delivery_lost)) {
-      draft_.say("its delivery was lost {1}", {at_time(delivery_[What::delivery_lost])});
+      draft_.say(phrase_at(chronicle_.board(), chronicle_[delivery_[What::sent]],
+                           later("its delivery was lost {1}")),
+                 {at_time(delivery_[What::delivery_lost])});
     }
     return came_first(What::acknowledgment_lost) || came_first(What::delivery_lost);
   }
@@ -181,14 +198,27 @@ class FailedSend {
 
 bool is_webhook_part(const Board& board, PartId part) {
   if (part == kNoPart) return false;
-  const Part* broker = &board.parts[index(part)];
-  if (broker->role == Role::consumer)
-    broker = &board.parts[index(board.links[index(broker->links.front())].server)];
-  return broker->queue_kind != nullptr && broker->queue_kind->is_sender;
+  const Part& own = board.parts[index(part)];
+  if (own.role != Role::consumer) return own.queue_kind != nullptr && own.queue_kind->is_sender;
+  return std::ranges::all_of(own.input_links(), [&](LinkId link) {
+    return is_webhook_part(board, board.links[index(link)].server);
+  });
+}
+
+bool is_webhook_entry(const Board& board, const Entry& entry) {
+  const bool is_of_message = entry.part != kNoPart && board.parts[index(entry.part)].role == Role::consumer;
+  return is_webhook_part(board, is_of_message ? holder_of_entry(board, entry) : entry.part);
+}
+
+std::string_view phrase_at(const Board& board, const Entry& entry, std::string_view english) {
+  return is_webhook_entry(board, entry) ? phrase_at(board, holder_of_entry(board, entry), english) : english;
 }
 
 std::string_view phrase_at(const Board& board, PartId part, std::string_view english) {
   if (!is_webhook_part(board, part)) return english;
+  for (const auto& [of_broker, of_request] : kRequestPhrases) {
+    if (of_broker == english && board.parts[index(part)].sends_requests()) return of_request;
+  }
   for (const auto& [of_broker, of_webhook] : kWebhookPhrases) {
     if (of_broker == english) return of_webhook;
   }

@@ -177,7 +177,8 @@ TimeUse BottleneckProbe::use_of_worker(PartId consumer, const AttemptRow& worker
   if (const auto outage = outage_of(consumer)) return *outage;
   if (worker.phase == AttemptPhase::paused) return {Spent::pause, consumer};
   if (worker.call != kNone) return use_of_request(state_.calls[worker.call]);
-  const std::vector<BoardStep>& steps = board_.parts[index(consumer)].steps;
+  const std::vector<BoardStep>& steps =
+      board_.handlers_of(board_.parts[index(consumer)])[worker.handler].steps;
   const LinkId link = worker.step < steps.size() ? steps[worker.step].link : kNoLink;
   const bool has_failed = worker.phase == AttemptPhase::failing;
   if (link != kNoLink && (has_failed || worker.requests > 0 || worker.phase == AttemptPhase::reconnecting)) {
@@ -250,11 +251,12 @@ BottleneckProbe::Weights BottleneckProbe::in_queue(const MessageRow& message) co
 BottleneckProbe::Weights BottleneckProbe::in_buffer(const MessageRow& message, PartId consumer) const {
   if (const auto outage = outage_of(consumer)) return {{*outage, 1}};
   const BrokerQueue& queue = board_.queues[index(message.queue)];
-  const LinkId own = board_.parts[index(consumer)].links.front();
+  const LinkId own = *std::ranges::find(queue.consumers, consumer,
+                                        [this](LinkId link) { return board_.links[index(link)].client; });
   std::optional<TimeUse> limit;
   if (has_idle_worker(own)) {
-    limit = board_.params<ConsumerParams>(consumer).batch > 1 ? TimeUse{Spent::batch, consumer}
-                                                              : TimeUse{Spent::rebalance, queue.broker};
+    limit = board_.links[index(own)].settings.batch > 1 ? TimeUse{Spent::batch, consumer}
+                                                        : TimeUse{Spent::rebalance, queue.broker};
   } else if (board_.links[index(own)].has_positions) {
     limit = partition_limit(queue);
   } else if (std::any_of(queue.consumers.begin(), queue.consumers.end(),
@@ -286,8 +288,7 @@ BottleneckProbe::Weights BottleneckProbe::behind_workers(std::span<const LinkId>
       // A saturated dependency sets the pace of all workers, however few of them wait for it.
       if (use.on == Spent::concurrency || use.on == Spent::rate_limit) return {{use, 1}};
       if (use.on == Spent::handler || use.on == Spent::dependency) {
-        const bool is_repeat = state_.deliveries[worker.delivery].number > 1 &&
-                               state_.jobs[index(pass_.simulation().job_of(worker.delivery))].attempts > 1;
+        const bool is_repeat = state_.deliveries[worker.delivery].number > 1 && worker.number > 1;
         use = is_repeat ? TimeUse{Spent::redeliveries, named} : busy;
       }
       add_weight(weights, use);

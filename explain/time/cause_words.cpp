@@ -72,7 +72,12 @@ class CauseWriter {
     return say("The experiments reached their limit on work before they found a single cause");
   }
 
-  [[nodiscard]] std::string name_of_part(PartId id) const { return board_.parts[index(id)].drafted; }
+  // The part that has the setting, and its handler if the setting is a step's.
+  [[nodiscard]] std::string owner_of(const Relaxation& limit) const {
+    const Part& part = board_.parts[index(limit.part)];
+    return with_handler(part.drafted,
+                        limit.kind->is_of_step ? &board_.handlers_of(part)[limit.handler] : nullptr);
+  }
 
   [[nodiscard]] std::string blamed_limit(const Relaxation& limit) const {
     if (limit.kind->setting == "partitions") {
@@ -82,9 +87,8 @@ class CauseWriter {
                          "{1} partitions keep {2} of {3} consumers idle",
                          {consumers - queue.partitions, consumers});
     }
-    return say_in(
-        terms_of(board_), limit.kind->words,
-        {name_of_part(limit.part), limit_text(board_, limit, limit.from), std::string(limit.kind->setting)});
+    return say_in(terms_of(board_), limit.kind->words,
+                  {owner_of(limit), limit_text(board_, limit, limit.from), std::string(limit.kind->setting)});
   }
 
   // The queue of that broker in which the late job was.
@@ -135,7 +139,12 @@ class CauseWriter {
     if (kind == "slow" && fault.factor > 1) return say("{1} was {2} times slower", {place, fault.factor});
     if (kind == "slow") return say("{1} was delayed by {2}", {place, length});
     if (kind == "freeze") return say("{1} was frozen for {2}", {place, length});
-    if (kind == "lose") return say_in(terms_of(board_), kLostCrossings.at(fault.what));
+    if (kind == "lose") {
+      const Crossing what{fault.what};
+      const Crossing stated =
+          fault.place == Fault::kAnyPlace ? what : stated_crossing(board_.links[fault.place], what);
+      return say_in(terms_of(board_), kLostCrossings.at(index(stated)));
+    }
     if (kind == "fail") return say("{1} failed", {place});
     if (kind == "repeat") return say("A client sent its job again");
     if (kind == "rebalance") return say("A consumer group rebalanced");
@@ -160,16 +169,16 @@ class CauseWriter {
   [[nodiscard]] std::string settings_words(const Intervention& change, bool is_named) const {
     const BoardDraft draft = changed_draft(board_, change);
     std::vector<std::string> settings;
-    const auto add = [&](PartId part, const std::string& key, const std::string& value) {
+    const auto add = [&](const Relaxation& limit, const std::string& key, const std::string& value) {
       settings.push_back(is_named ? say("`{1}` set to {2}", {key, value})
-                                  : say("`{1}` of {2} set to {3}", {key, name_of_part(part), value}));
+                                  : say("`{1}` of {2} set to {3}", {key, owner_of(limit), value}));
     };
     for (const Relaxation& limit : change.limits) {
-      add(limit.part, std::string(limit.kind->setting), limit_text(board_, limit, limit.to));
+      add(limit, std::string(limit.kind->setting), limit_text(board_, limit, limit.to));
       if (!limit.kind->counts_workers()) continue;
       const auto& params = std::any_cast<const ConsumerParams&>(draft.parts[index(limit.part)].params);
       if (params.vcpu_thousandths != board_.params<ConsumerParams>(limit.part).vcpu_thousandths)
-        add(limit.part, "vcpu", exact_text(Quantity::count, params.vcpu_thousandths / 1000));
+        add(limit, "vcpu", exact_text(Quantity::count, params.vcpu_thousandths / 1000));
     }
     return in_series(settings);
   }

@@ -8,6 +8,7 @@
 #include "explain/diagram/sequence.hpp"
 #include "explain/story/claims.hpp"
 #include "sim/job_end.hpp"
+#include "sim/parts/users.hpp"
 
 namespace ackboard {
 namespace {
@@ -23,22 +24,35 @@ bool changes_at(const Simulation& run, JobId job, Time time) {
   return false;
 }
 
-JobId job_ending_at(const Simulation& run, Time time) {
+bool counts_in(const MeasureKind& measure, const Board& board, JobId job) {
+  return measure.producer.empty() ||
+         &board.users_of(job) == &board.parts[index(*board.find_part(measure.producer))];
+}
+
+JobId job_ending_at(const Simulation& run, const MeasureKind& measure, Time time) {
   for (std::uint32_t job = run.board().jobs; job-- > 0;) {
-    if (changes_at(run, JobId{job}, time)) return JobId{job};
+    if (changes_at(run, JobId{job}, time) && counts_in(measure, run.board(), JobId{job})) return JobId{job};
   }
   JobId job = kNoJob;
   run.for_each_dead_letter([&](const MessageRow& message) {
-    if (job == kNoJob && message.since == time) job = message.job;
+    if (job == kNoJob && message.since == time && counts_in(measure, run.board(), message.job))
+      job = message.job;
   });
   return job;
 }
 
-JobId job_with_latency(const Simulation& run, const Tally& tally, Duration latency) {
-  std::size_t next = 0;
-  for (std::uint32_t job = 0; job < tally.jobs && next < tally.latencies.size(); ++job) {
-    const bool is_applied = tally.applied == tally.jobs || end_of(run, JobId{job}).is_applied;
-    if (is_applied && tally.latencies[next++] == latency) return JobId{job};
+JobId job_with_latency(const Simulation& run, const Tally& tally, const MeasureKind& measure,
+                       Duration latency) {
+  for (std::size_t at = 0; at < run.board().parts.size(); ++at) {
+    const Part& producer = run.board().parts[at];
+    if (producer.jobs == 0 || !counts_in(measure, run.board(), producer.first_job)) continue;
+    const ProducerSum& sum = tally.producers[at];
+    std::size_t next = 0;
+    for (std::uint32_t own = 0; own < producer.jobs && next < sum.latencies; ++own) {
+      const JobId job{static_cast<std::uint32_t>(producer.first_job) + own};
+      const bool is_applied = sum.latencies == producer.jobs || end_of(run, job).is_applied;
+      if (is_applied && tally.latencies[sum.first_latency + next++] == latency) return job;
+    }
   }
   return kNoJob;
 }
@@ -58,7 +72,7 @@ class MessageWalk {
     is_of_broker ? read_at_broker(entry) : read_at_consumer(entry);
     if (is_any_event(entry.what, {What::lease_ended, What::send_failed, What::dead_lettered, What::redriven,
                                   What::waiting_for_key, What::waiting_for_row, What::throttled, What::queued,
-                                  claim_events().busy}))
+                                  What::delay_ended, claim_events().busy}))
       events_.push_back(entry.id);
   }
 
@@ -99,10 +113,12 @@ class MessageWalk {
       if (SendFailure{entry.detail} == SendFailure::timeout)
         begin_leg(timer_start_, In::known_use, {Spent::response_timeout, broker_});
       begin_leg(entry.at, In::unsettled);
+    } else if (what == What::delayed) {
+      begin_leg(entry.at, In::known_use, {Spent::delay, broker_});
     } else if (what == What::dead_lettered) {
       begin_leg(entry.at, In::known_use, {Spent::redrive, broker_});
-    } else if (is_any_event(
-                   what, {What::stored, What::returned, What::lease_ended, What::redriven, What::reopened})) {
+    } else if (is_any_event(what, {What::stored, What::delay_ended, What::returned, What::lease_ended,
+                                   What::redriven, What::reopened})) {
       begin_leg(entry.at, In::queue);
     } else {
       return;
@@ -223,9 +239,12 @@ class PathFinder {
     path_.legs.push_back({published->at, In::known_use, {Spent::network}});
     path_.events.push_back(published->id);
     const Role role = board_.parts[index(published->part)].role;
-    if (role == Role::publisher) return add_arrival();
+    if (role == Role::publisher) return add_arrival(published->part);
     const NumberedEntry* source = published;
-    while (source != nullptr && source->message == kNoMessage) source = own_cause(*source);
+    // The entry before a handler's second publish is the `stored` of its first.
+    while (source != nullptr &&
+           (source->message == kNoMessage || (board_.has_services && source->delivery == 0)))
+      source = own_cause(*source);
     if (source == nullptr) {
       source = last_that([&](const NumberedEntry& each) {
         const bool fits = role == Role::relay       ? each.what == What::put_in_outbox
@@ -242,10 +261,17 @@ class PathFinder {
     return source != nullptr ? source : add_arrival();
   }
 
-  const NumberedEntry* add_arrival() {
+  const NumberedEntry* add_arrival(PartId sender = kNoPart) {
     const PartId producer{board_.users_of(late_.job).first_replica};
-    const Time due = std::clamp(log_.arrival, late_.from, std::max(late_.from, path_.legs.back().from));
-    path_.legs.push_back({due, In::producer, {Spent::republish, producer}});
+    const Time last = std::max(late_.from, path_.legs.back().from);
+    const Time due = std::clamp(log_.arrival, late_.from, last);
+    if (sender != kNoPart && board_.parts[index(sender)].follows != kNoPart) {
+      const Time sent = std::clamp(later(log_.arrival, board_.params<UsersParams>(sender).delay), due, last);
+      path_.legs.push_back({sent, In::producer, {Spent::republish, sender}});
+      path_.legs.push_back({due, In::known_use, {Spent::delay, sender}});
+    } else {
+      path_.legs.push_back({due, In::producer, {Spent::republish, producer}});
+    }
     path_.legs.push_back(leg_before_arrival(board_, late_));
     return nullptr;
   }
@@ -282,14 +308,14 @@ std::optional<LateJob> find_late_job(const RunRecipe& recipe, const MeasureKind&
   if (!measure.value(tally, *recipe.board)) late.unfinished = tally.jobs - tally.applied;
   Duration span{*value};
   if (measure.told_by == ToldBy::slowest) {
-    late.job = job_with_latency(run, tally, span);
+    late.job = job_with_latency(run, tally, measure, span);
     if (late.job != kNoJob) late.from = run.state().jobs[index(late.job)].first_published;
   } else if (measure.unit == Unit::rate) {
     late.from = tally.first_published;
     span = tally.last_applied_at - late.from;
   }
   late.to = late.from + span;
-  if (measure.told_by == ToldBy::last_applied) late.job = job_ending_at(run, late.to);
+  if (measure.told_by == ToldBy::last_applied) late.job = job_ending_at(run, measure, late.to);
   late.value = *value;
   late.last_activity = std::max(late.to, tally.last_applied_at);
   late.events = tally.counters.events;

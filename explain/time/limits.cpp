@@ -60,6 +60,8 @@ constexpr LimitKind kLimitKinds[] = {
     {"older_than", Is::recovery, Spent::scan, kWaitsForTimer},
     {"every", Is::recovery, Spent::scan, later("{1} scans only every {2}"), Role::scheduler},
     {"every", Is::interval, Spent::relay, later("{1} reads the outbox only every {2}"), Role::relay},
+    {"delay", Is::interval, Spent::delay, later("A publish of {1} has a `{3}` of {2}"), {}, true},
+    {"delay", Is::interval, Spent::delay, kWaitsForTimer},
     {"commit_every", Is::interval, Spent::acknowledgment, kWaitsForTimer},
     {"lease", Is::time_limit, Spent::redeliveries, later("The <lease> of {2} expires too soon")},
     {"timeout", Is::time_limit, Spent::redeliveries, kEndsTooSoon},
@@ -91,6 +93,7 @@ std::optional<std::size_t> option_place(const HandlerStep& step, std::string_vie
 
 Value value_of_step(const HandlerStep& step, std::string_view name) {
   if (name == "takes") return step.takes ? Value{step.takes->mean} : Value{};
+  if (name == "delay") return step.delay ? Value{*step.delay} : Value{};
   if (name == "timeout")
     return step.kind->role == StepRole::calls ? Value{step.timeout.value_or(kUsualTimeout)} : Value{};
   const std::optional<std::size_t> place = option_place(step, name);
@@ -102,6 +105,8 @@ Value value_of_step(const HandlerStep& step, std::string_view name) {
 void set_in_step(HandlerStep& step, std::string_view name, Duration value) {
   if (name == "takes") {
     step.takes = Delay{Delay::Shape::fixed, value};
+  } else if (name == "delay") {
+    step.delay = value;
   } else if (name == "timeout") {
     step.timeout = value;
   } else {
@@ -189,9 +194,16 @@ class LimitFinder {
 
   void add_steps(const LimitKind& kind, PartId id) {
     if (board_.parts[index(id)].role != Role::consumer) return;
-    const std::vector<HandlerStep>& steps = board_.params<ConsumerParams>(id).handler.steps;
-    for (std::size_t at = 0; at < steps.size(); ++at)
-      add_ladder({&kind, id, at, value_of_step(steps[at], kind.setting), {}}, {}, INT64_MAX);
+    for (const BoardHandler& handler : board_.handlers_of(board_.parts[index(id)])) {
+      for (const bool is_giving_up : {false, true}) {
+        if (is_giving_up && !board_.has_services) continue;
+        const std::vector<HandlerStep>& steps = handler.stated->list(is_giving_up).steps;
+        for (std::size_t at = 0; at < steps.size(); ++at)
+          add_ladder(
+              {&kind, id, at, value_of_step(steps[at], kind.setting), {}, handler.ordinal, is_giving_up}, {},
+              INT64_MAX);
+      }
+    }
   }
 
   void add_parameter(const LimitKind& kind, PartId id) {
@@ -212,9 +224,15 @@ class LimitFinder {
   // The default prefetch depends on the broker. The natural value gives each worker one batch.
   void add_prefetch(Relaxation limit) {
     const auto& params = board_.params<ConsumerParams>(limit.part);
-    const std::uint32_t prefetch =
-        board_.links[index(board_.parts[index(limit.part)].links.front())].prefetch;
-    const std::int64_t natural = params.workers * params.batch;
+    const Link* input = nullptr;
+    for (const LinkId id : board_.parts[index(limit.part)].input_links()) {
+      const Link& link = board_.links[index(id)];
+      if (!link.carries_requests && (input == nullptr || std::ranges::contains(account_.queues, link.queue)))
+        input = &link;
+    }
+    if (input == nullptr) return;
+    const std::uint32_t prefetch = input->prefetch;
+    const std::int64_t natural = params.workers * input->settings.batch;
     limit.from = prefetch == UINT32_MAX ? INT64_MAX : std::int64_t{prefetch};
     if (limit.kind->is == Is::capacity) return add_ladder(limit, natural, board_.jobs);
     limit.to = natural;
@@ -263,7 +281,11 @@ void relax(BoardDraft& draft, const Relaxation& relaxation) {
   PartDraft& part = draft.parts.at(index(relaxation.part));
   const std::string_view setting = relaxation.kind->setting;
   if (relaxation.kind->is_of_step) {
-    Handler& handler = std::any_cast<ConsumerParams&>(part.params).handler;
+    auto& worker = std::any_cast<ConsumerParams&>(part.params);
+    NamedHandler* const named = worker.handlers.empty() ? nullptr : &worker.handlers.at(relaxation.handler);
+    Handler& handler = relaxation.is_giving_up
+                           ? (named != nullptr ? named->on_giving_up : worker.on_giving_up)
+                           : (named != nullptr ? named->handler : worker.handler);
     handler.preset = {};
     return set_in_step(handler.steps.at(relaxation.step), setting, std::get<Duration>(relaxation.to));
   }

@@ -39,6 +39,8 @@ struct Relaxation {
   PartId part{};         // its first replica
   std::size_t step = 0;  // in the handler, if the setting is a step's
   Value from, to;
+  std::size_t handler = 0;    // its ordinal, if the setting is a step's
+  bool is_giving_up = false;  // the step is in its `on_giving_up`
 };
 
 // The values to try for one setting, from the mildest to the strongest.

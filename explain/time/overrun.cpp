@@ -49,6 +49,7 @@ constexpr std::array kUseWords{
     UseWords{Spent::republish, later("{1} until it was published again")},
     UseWords{Spent::relay, later("{1} in the outbox")},
     UseWords{Spent::scan, later("{1} for a scan")},
+    UseWords{Spent::delay, later("{1} for a message's delay")},
     UseWords{Spent::restart, later("{1} while {2} was down")},
     UseWords{Spent::connection, later("{1} for a connection")},
     UseWords{Spent::rebalance, later("{1} for a rebalance")},
@@ -185,9 +186,7 @@ std::optional<Cause> tell_prices(const Board& board) {
     const Part& part = board.parts[at];
     const std::int64_t each = part.kind->price_micro_usd(part.params);
     if (each == 0 || part.first_replica != at) continue;
-    const std::int64_t replicas =
-        std::count_if(board.parts.begin(), board.parts.end(),
-                      [at](const Part& other) { return other.first_replica == at; });
+    const auto replicas = static_cast<std::int64_t>(replica_count(board, part));
     std::string words = say("{1} for {2}", {money(each * replicas), part.drafted});
     if (replicas > 1) words = say("{1} ({2} replicas at {3})", {words, replicas, money(each)});
     prices.emplace_back(each * replicas, std::move(words));
@@ -236,7 +235,7 @@ std::optional<Cause> tell_overrun(const RunRecipe& recipe, const Goal& goal) {
 
 Cause tell_violation(const RunRecipe& recipe, std::span<const Entry> trace, const Goal& goal, bool goes_on) {
   std::optional<Cause> cause = overrun_cause(recipe, goal, true);
-  if (!cause) return tell_cause(*recipe.board, trace, goal.measure->told_by, goes_on);
+  if (!cause) return tell_cause(*recipe.board, trace, goal.measure->told_by, goes_on, goal.measure->producer);
   if (index(cause->decided) > trace.size()) {  // the trace was cut short
     cause->entries.clear();
     cause->decided = kNoEntry;

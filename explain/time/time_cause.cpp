@@ -91,9 +91,10 @@ class CauseFinder {
       const std::optional<Experiment> tried = experiments_.run({.limits = {step}});
       keep_better(best, tried);
       // A capacity or a pause that makes no difference at all is never reached. A timeout may need a longer
-      // step to make one.
+      // step to make one. So may the threads of a service, if another queue's backlog takes the new ones.
       const bool is_unused = tried && tried->value == account_.late.value &&
-                             tried->events == account_.late.events && step.kind->is == Is::capacity;
+                             tried->events == account_.late.events && step.kind->is == Is::capacity &&
+                             !(recipe_.board->has_services && step.kind->counts_workers());
       if (meets_goal(best) || is_unused) break;
     }
     return best;
@@ -117,7 +118,8 @@ class CauseFinder {
       const Relaxation limit = best->change.limits[at];
       const auto ladder = std::find_if(ladders_.begin(), ladders_.end(), [&limit](const Ladder& each) {
         return each.front().kind == limit.kind && each.front().part == limit.part &&
-               each.front().step == limit.step;
+               each.front().step == limit.step && each.front().handler == limit.handler &&
+               each.front().is_giving_up == limit.is_giving_up;
       });
       for (auto step = ladder->begin(); step->to != limit.to; ++step) {
         Intervention milder = best->change;

@@ -40,6 +40,7 @@ enum class Spent : std::uint8_t {
   republish,
   relay,
   scan,
+  delay,  // of a message, or of a producer's later message
   // Anywhere:
   restart,
   connection,

@@ -22,7 +22,8 @@ class Editor {
 
   PartTab tab = PartTab::settings;
   bool shows_all_settings = false;
-  std::optional<std::size_t> open_link;  // the link whose settings are shown
+  std::string handler;                   // the chosen one among the part's `handlers`
+  std::optional<std::size_t> open_link;  // the pair of stated_links() whose settings are shown
   float head_bottom = 0;                 // where the measures above the board ended in the last frame
   std::string revealed;                  // the selected part, once the camera has moved to it
   bool wants_fix = false;                // as soon as a search has found what to fix

@@ -48,7 +48,7 @@ bool needs_its_name(const Node& step, std::string_view member) {
   const bool is_custom = kind != nullptr && kind->role == StepRole::custom;
   return (is_custom && member != "to") || member == "only_if" || member == "requires" ||
          member == "if_missing" || member == "if" || member == "unless" || member == "undoes" ||
-         member == "lock" || member == "from" || member == "becomes";
+         member == "lock" || member == "from" || member == "becomes" || member == "delay";
 }
 
 }  // namespace
@@ -90,6 +90,13 @@ std::string without_json_signs(std::string text) {
       std::unique(text.begin(), text.end(), [](char one, char next) { return one == ' ' && next == ' '; }),
       text.end());
   return text;
+}
+
+std::vector<std::string> names_in(const Node& value) {
+  if (value.kind == Node::Kind::string) return {value.text};
+  std::vector<std::string> names;
+  for (const Node& item : value.items) names.push_back(item.text);
+  return names;
 }
 
 Node handler_of(std::vector<Node> steps) {

@@ -23,6 +23,8 @@ std::string step_key(const Node& step);
 std::string step_words(const Node& step);
 // Removes the braces, quotes and colons from a value's text: "p50 150 ms, p99 1 s".
 std::string without_json_signs(std::string text);
+// The members of a value that is one name or a list of names. A missing value has none.
+std::vector<std::string> names_in(const Node& value);
 Node handler_of(std::vector<Node> steps);
 
 Node with_step(const Node& handler, std::size_t before, Node step);

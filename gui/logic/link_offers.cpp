@@ -4,6 +4,7 @@
 #include <expected>
 
 #include "gui/logic/board_edit.hpp"
+#include "gui/logic/step_words.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
@@ -33,9 +34,10 @@ bool comes_from_older_link(const BoardDraft& draft, const std::string& part, con
 }
 
 std::expected<void, std::string> check_new_link(BoardDraft draft, const std::vector<BoardProblem>& before,
-                                                const std::string& from, const std::string& to) {
+                                                const LinkDraft& link) {
+  const std::string &from = link.from, &to = link.to;
   const std::string path = "links." + std::to_string(draft.links.size());
-  draft.links.push_back({from, to, protocol_kinds().front()});
+  draft.links.push_back(link);
   for (const BoardProblem& problem : make_board(draft).error_or({})) {
     if (problem.path == path) return std::unexpected(say("The link {1}.", {said(problem.message)}));
     for (const std::string* end : {&from, &to}) {
@@ -54,8 +56,14 @@ std::vector<LinkOffer> link_offers(const Node& scenario, const std::string& part
   BoardDraft draft = read_board_draft(Spot{scenario, {}, ignored}).value_or(BoardDraft{});
   draft.faults.clear();
   const std::vector<BoardProblem> before = make_board(draft).error_or({});
+  const auto has_link = [&](const std::string& from, const std::string& to) {
+    return std::ranges::any_of(draft.links,
+                               [&](const LinkDraft& link) { return link.from == from && link.to == to; });
+  };
   const auto check = [&](const std::string& from, const std::string& to) {
-    auto checked = check_new_link(draft, before, from, to);
+    const ProtocolKind* const usual = find_protocol_kind(usual_protocol(scenario, from, to));
+    auto checked =
+        check_new_link(draft, before, {from, to, usual != nullptr ? usual : protocol_kinds().front()});
     // The reader accepts a link from a provider that runs no handler, but nothing would use it.
     if (checked && is_called(scenario, from))
       checked = std::unexpected(say("{1} runs no handler, so it cannot use {2}.", {from, to}));
@@ -64,12 +72,12 @@ std::vector<LinkOffer> link_offers(const Node& scenario, const std::string& part
   std::vector<LinkOffer> offers;
   for (const Member& member : node_at(scenario, "board").members) {
     const std::string& other = member.name;
-    const bool is_linked = std::any_of(draft.links.begin(), draft.links.end(), [&](const LinkDraft& link) {
-      return (link.from == part && link.to == other) || (link.from == other && link.to == part);
-    });
-    LinkOffer offer{part, other, {}};
-    if (is_linked || other == part) {
-      offer.refusal = say("{1} and {2} are already linked.", {part, other});
+    const bool leaves = has_link(part, other), arrives = has_link(other, part);
+    LinkOffer offer = leaves ? LinkOffer{other, part, {}} : LinkOffer{part, other, {}};
+    if (leaves || arrives || other == part) {
+      const bool may_return = has_named_handlers(scenario, part) || has_named_handlers(scenario, other);
+      if (leaves == arrives || !may_return || !check(offer.from, offer.to))
+        offer = {part, other, say("{1} and {2} are already linked.", {part, other})};
     } else if (auto checked = check(part, other); !checked) {
       offer.refusal = std::move(checked.error());
       if (check(other, part)) offer = {other, part, {}};

@@ -14,7 +14,8 @@ struct LinkOffer {
 };
 
 // Returns one offer for each part of a scenario without variants, in order. The link leaves `part` if it can,
-// and arrives at it otherwise.
+// and arrives at it otherwise. Only a worker with `handlers` is offered a link back to a broker that it
+// reads, or from one that it publishes to: a plain handler would take its own messages without end.
 std::vector<LinkOffer> link_offers(const Node& scenario, const std::string& part);
 
 }  // namespace ackboard

@@ -18,9 +18,24 @@ void count_jobs(const Part& part, const State& state, PartCounts& counts) {
   }
 }
 
+// A producer of later messages has no jobs, so its submissions are counted instead.
+void count_later_messages(const Board& board, const State& state, std::vector<PartCounts>& counts) {
+  for (std::size_t at = board.jobs; at < state.submissions.size(); ++at) {
+    if (!state.submissions.has(at)) continue;
+    const SubmissionRow& row = state.submissions[at];
+    if (row.publishes == 0) continue;
+    const PartId producer = board.destinations[index(row.destination)].producer;
+    if (producer == kNoPart || board.parts[index(producer)].follows == kNoPart) continue;
+    ++counts[index(producer)].published;
+    if (row.state == SubmissionState::accepted) ++counts[index(producer)].confirmed;
+    if (row.state == SubmissionState::told_failed) ++counts[index(producer)].told_failed;
+  }
+}
+
 void count_messages(const State& state, std::vector<PartCounts>& counts) {
   for (const MessageRow& row : state.messages) {
     PartCounts& of = counts[index(row.broker)];
+    if (row.state == MessageState::delayed) ++of.delayed;
     if (row.state == MessageState::ready) ++of.ready;
     if (row.state == MessageState::unsettled) ++of.unsettled;
     if (row.state == MessageState::dead_lettered) ++of.dead_lettered;
@@ -48,7 +63,7 @@ void count_deliveries(const Board& board, const State& state, std::vector<PartCo
     const bool waits = row.is_delayed && row.broker_side == BrokerSide::unsettled;
     if (!waits || !board.parts[index(broker)].queue_kind->is_sender) continue;
     --counts[index(broker)].unsettled;
-    ++counts[index(broker)].to_retry;
+    ++counts[board.parts[index(broker)].first_replica].to_retry;  // a producer's, if it sends requests
   }
 }
 
@@ -75,6 +90,7 @@ std::vector<PartCounts> part_counts(BoardRun& run, std::size_t position) {
   const std::size_t entries = run.playback.entries_at(position);
   std::vector<PartCounts> counts(board.parts.size());
   count_messages(state, counts);
+  count_later_messages(board, state, counts);
   count_deliveries(board, state, counts);
   count_outbox(board, state, counts);
   for (std::size_t at = 0; board.entities == 1 && at < board.effects_of(JobId{0}).size(); ++at) {

@@ -16,7 +16,8 @@ struct PartCounts {
   std::uint32_t published = 0, confirmed = 0, told_failed = 0;             // of users: jobs; of a relay
   std::uint32_t in_outbox = 0;                                             // of a database: not sent yet
   std::uint32_t ready = 0, unsettled = 0, dead_lettered = 0, dropped = 0;  // of a broker: messages
-  std::uint32_t to_retry = 0;  // events that a webhook sender will send again; not in `unsettled`
+  std::uint32_t delayed = 0;   // messages that a broker holds back; not in `ready`
+  std::uint32_t to_retry = 0;  // what a webhook sender or a producer will send again; not in `unsettled`
   std::uint32_t handled = 0;   // of a consumer: deliveries
   std::uint32_t applied = 0, charged_twice = 0;              // of the only consumer: jobs
   bool is_one_of_several = false;                            // consumers

@@ -106,8 +106,7 @@ PartId relay_of(const Board& board) {
 bool is_elsewhere(const Board& board) {
   const PartId worker = worker_of(board);
   if (worker == kNoPart) return false;
-  const std::vector<BoardStep>& steps = board.parts[index(worker)].steps;
-  return std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
+  return std::ranges::any_of(board.steps_of(board.parts[index(worker)]), [&](const BoardStep& step) {
     return step.role == StepRole::calls && step.effect == money_of(board);
   });
 }

@@ -12,8 +12,11 @@
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/variant_edit.hpp"
 #include "io/document/node_edit.hpp"
+#include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/scenario/stated_links.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/parts/scheduler.hpp"
@@ -23,12 +26,26 @@ namespace {
 
 std::string summary_of(const Node& scenario, const PartDraft& part) {
   const Node& written = node_at(node_at(scenario, "board"), part.name);
+  if (const std::string owner = text_at(written, "jobs"); kind_of_part(scenario, owner) != nullptr)
+    return say("jobs of {1}", {owner});
   if (part.kind->role == Role::publisher && written.find("jobs") != nullptr)
     return say_count(static_cast<std::uint64_t>(node_at(written, "jobs").integer), "{1} job", "{1} jobs");
   if (part.kind->role == Role::scheduler)
     return say("every {1}", {exact_text(std::any_cast<const SchedulerParams&>(part.params).every)});
   if (written.find("product") != nullptr) return with_words(text_at(written, "product"));
   return part.name == part.kind->name ? "" : with_words(part.kind->name);
+}
+
+// The steps of different handlers look alike, so each says what it publishes or writes.
+std::string title_on_card(const Node& step, bool is_of_named_handler) {
+  if (step.find("topic") != nullptr) return step_name(step) + ' ' + text_at(step, "topic");
+  for (const char* detail : {"becomes", "name"}) {
+    if (is_of_named_handler && step.find(detail) != nullptr && step.find("undoes") == nullptr)
+      return step_name(step) + ' ' + text_at(step, detail);
+  }
+  // The title of `publish` speaks of an outbox, which this board may not have.
+  const StepLine line = step_line(step);
+  return line.role == StepRole::publishes ? line.name : line.title;
 }
 
 // The price of an unfinished board, whose parts are not built, is an estimate, because some prices depend on
@@ -39,9 +56,11 @@ SketchPart sketch_part(const Node& scenario, const PartDraft& draft, const Part*
                   called && draft.kind->role == Role::consumer ? Role::called : draft.kind->role,
                   summary_of(scenario, draft)};
   if (part.role == Role::consumer) {
-    // The title of `publish` speaks of an outbox, which this board may not have.
-    for (const StepLine& line : lines_in(scenario, draft.name))
-      part.steps.push_back(line.role == StepRole::publishes ? line.name : line.title);
+    for (const std::string& name : handler_names(scenario, draft.name)) {
+      SketchHandler& handler = part.handlers.emplace_back(SketchHandler{name, {}});
+      for (const Node& step : handler_steps(handler_in(scenario, draft.name, name)))
+        handler.steps.push_back(title_on_card(step, !name.empty()));
+    }
   }
   const std::any& params = built != nullptr ? built->params : draft.params;
   if (part.kind->replicas != nullptr) part.replicas = part.kind->replicas(params);
@@ -87,13 +106,19 @@ void add_problem(Sketch& sketch, const Node& scenario, const Problem& problem) {
   // A message either is a whole sentence or continues the name of what it is about.
   const bool is_sentence = std::isupper(static_cast<unsigned char>(problem.message.front())) != 0;
   std::string words = problem.message;
-  if (!parameter.empty() && !is_sentence) words = with_words(parameter) + " " + words;
+  if (parameter == kHandlersMember && !path.empty()) {
+    const Node& handlers = node_at(node_at(node_at(scenario, "board"), element), kHandlersMember);
+    words = say("handler {1}", {first_key(handlers, path)}) + (is_sentence ? ": " : " ") + words;
+  } else if (!parameter.empty() && !is_sentence) {
+    words = with_words(parameter) + " " + words;
+  }
   std::size_t part = section == "board" ? sketch.index_of(element) : sketch.parts.size();
   const SharedList<Node>& links = node_at(scenario, "links").items;
   const auto number = static_cast<std::size_t>(std::strtoul(element.c_str(), nullptr, 10));
   if (section == "links" && !element.empty() && number < links.size()) {
-    part = sketch.index_of(text_at(links[number], "from"));
-    words = say("link to {1}: {2}", {text_at(links[number], "to"), words});
+    const std::vector<std::string> sources = ends_of_link(links[number], "from");
+    if (!sources.empty()) part = sketch.index_of(sources.front());
+    words = say("link to {1}: {2}", {joined(ends_of_link(links[number], "to"), ", "), words});
   }
   if (part < sketch.parts.size()) {
     // The reader takes a provider without links for a consumer, but most boards call it.
@@ -106,27 +131,31 @@ void add_problem(Sketch& sketch, const Node& scenario, const Problem& problem) {
                                                 : say("The board {1}.", {words}));
 }
 
-bool has_known_steps(const Member& part) {
-  const auto is_known = [](const Node* list) {
-    return list == nullptr || (list->kind == Node::Kind::array &&
-                               std::all_of(list->items.begin(), list->items.end(), [](const Node& step) {
-                                 return find_step_kind(step_name(step)) != nullptr;
-                               }));
-  };
-  return (handler_preset(text_at(part.value, kHandlerList)) || is_known(part.value.find(kHandlerList))) &&
-         is_known(part.value.find(kGivingUpList));
+bool has_known_steps(const Node& steps, std::string_view list) {
+  const auto is_known = [](const Node& step) { return find_step_kind(step_name(step)) != nullptr; };
+  if (steps.kind == Node::Kind::array) return std::ranges::all_of(steps.items, is_known);
+  return steps.kind == Node::Kind::null || (list == kHandlerList && handler_preset(steps.text));
 }
 
 bool can_be_drawn(const Node& scenario) {
-  const SharedList<Member>& parts = node_at(scenario, "board").members;
-  if (!std::all_of(parts.begin(), parts.end(), has_known_steps)) return false;
+  std::vector<std::string> lists;  // their paths
+  for (const Member& part : node_at(scenario, "board").members) {
+    for (const std::string& handler : handler_names(scenario, part.name)) {
+      for (const std::string_view list : {kHandlerList, kGivingUpList}) {
+        if (!has_known_steps(stated_steps(scenario, part.name, list, handler), list)) return false;
+        lists.push_back(steps_path(scenario, part.name, list, handler));
+      }
+    }
+  }
   std::vector<Problem> problems;
   const std::optional<BoardDraft> draft = read_board_draft(Spot{scenario, {}, problems});
   // A handler in the making has its steps in a wrong order, or none.
-  const auto is_of_order = [](const Problem& problem) {
-    const std::size_t at = std::min(problem.path.find(".handler"), problem.path.find(".on_giving_up"));
-    return at != std::string::npos &&
-           std::count(problem.path.begin() + static_cast<std::ptrdiff_t>(at), problem.path.end(), '.') <= 2;
+  const auto is_of_order = [&lists](const Problem& problem) {
+    const std::string& path = problem.path;
+    const std::size_t before_number = path.find_last_not_of("0123456789");
+    return std::ranges::contains(lists, path) ||
+           (before_number != path.npos && path[before_number] == '.' &&
+            std::ranges::contains(lists, path.substr(0, before_number)));
   };
   return draft && std::all_of(problems.begin(), problems.end(), is_of_order) &&
          std::all_of(draft->links.begin(), draft->links.end(), [&](const LinkDraft& link) {

@@ -14,12 +14,17 @@ namespace ackboard {
 class Session;
 struct Variant;
 
+struct SketchHandler {
+  std::string name;                // empty for a plain `handler`
+  std::vector<std::string> steps;  // their titles
+};
+
 struct SketchPart {
   std::string name;
   const PartKind* kind = nullptr;
-  Role role{};                       // of its kind, unless it is called
-  std::string summary;               // its number of jobs, its product or its kind
-  std::vector<std::string> steps{};  // the titles of its handler's steps
+  Role role{};          // of its kind, unless it is called
+  std::string summary;  // its number of jobs, its product or its kind
+  std::vector<SketchHandler> handlers{};
   std::int64_t replicas = 1;
   std::int64_t micro_usd = 0;           // a month, for all replicas
   std::vector<std::string> problems{};  // each continues the part's name: "has no consumer"

@@ -4,6 +4,7 @@
 #include "gui/logic/texts.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
+#include "io/edit/stated_handlers.hpp"
 #include "io/scenario/preset_calls.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/values/value_parts.hpp"
@@ -41,10 +42,9 @@ StepLine effect_line(const Node& step) {
 
 StepLine status_line(const Node& step) {
   const std::string status = with_words(text_at(step, "becomes"));
-  const Node& from = node_at(step, "from");
-  std::string guard = from.text.empty() ? "" : with_words(from.text);
-  for (const Node& each : from.items)
-    guard = guard.empty() ? with_words(each.text) : say("{1} or {2}", {guard, with_words(each.text)});
+  std::string guard;
+  for (const std::string& each : names_in(node_at(step, "from")))
+    guard = guard.empty() ? with_words(each) : say("{1} or {2}", {guard, with_words(each)});
   if (!guard.empty())
     return line_with("UPDATE … WHERE", say("change {1} to {2}, or skip to ack", {guard, status}),
                      say("status + guard"));
@@ -141,6 +141,10 @@ StepLine line_of(const Node& step, const StepKind& kind, const QueueKind* queue)
   return cache_line(step, kind);
 }
 
+const Node& handlers_in(const Node& document, std::string_view part) {
+  return node_at(node_at(node_at(document, "board"), part), kHandlersMember);
+}
+
 }  // namespace
 
 std::string with_words(std::string_view name) { return say(name_as_words(name)); }
@@ -153,13 +157,21 @@ StepLine step_line(const Node& step, const QueueKind* queue) {
   if (kind != nullptr) line.role = kind->role;
   if (const std::string required = text_at(step, "requires"); !required.empty())
     line.does = say("{1}; needs {2} first", {line.does, with_words(required)});
-  const auto condition = [&step](std::string_view member) {
-    const std::string name = text_at(step, member);
+  const auto one_condition = [](const std::string& name) {
     if (name == kFirstStatus) return say("the status is new");
     return names_effect(name) ? say("the {1} exists", {with_words(name)})
            : name == kEnough  ? say("there is enough")
            : name == kNewer   ? say("the event is not outdated")
                               : say("redelivered");
+  };
+  const auto condition = [&](std::string_view member) {
+    std::string words;
+    for (const std::string& name : names_in(node_at(step, member))) {
+      words = words.empty() ? one_condition(name)
+                            : say(member == "if" ? later("{1} and {2}") : later("{1} or {2}"),
+                                  {words, one_condition(name)});
+    }
+    return words;
   };
   if (step.find("if") != nullptr && step.find("unless") != nullptr) {
     line.does = say("if {2}, unless {3}: {1}", {line.does, condition("if"), condition("unless")});
@@ -170,10 +182,41 @@ StepLine step_line(const Node& step, const QueueKind* queue) {
   return line;
 }
 
-Node handler_in(const Node& document, std::string_view part) {
-  const Node& stated = node_at(node_at(node_at(document, "board"), part), kHandlerList);
+bool has_named_handlers(const Node& document, std::string_view part) {
+  return !handlers_in(document, part).members.empty();
+}
+
+std::vector<std::string> handler_names(const Node& document, std::string_view part) {
+  std::vector<std::string> names;
+  for (HandlerPlace& place : handler_places(document, std::string(part)))
+    names.push_back(std::move(place.name));
+  return names;
+}
+
+const Node& stated_handler_in(const Node& document, std::string_view part, std::string_view handler) {
+  return node_at(handlers_in(document, part), handler);
+}
+
+const Node& stated_steps(const Node& document, std::string_view part, std::string_view list,
+                         std::string_view handler) {
+  return written_steps(document, {std::string(part), std::string(handler), list == kGivingUpList});
+}
+
+std::string steps_path(const Node& document, std::string_view part, std::string_view list,
+                       std::string_view handler) {
+  const NamedHandler named{
+      .name = std::string(handler),
+      .handler = {},
+      .is_object = stated_handler_in(document, part, handler).kind == Node::Kind::object};
+  return "board." + std::string(part) + '.' + named.path(list == kGivingUpList);
+}
+
+Node handler_in(const Node& document, std::string_view part, std::string_view handler) {
+  const Node& stated = stated_steps(document, part, kHandlerList, handler);
   if (stated.kind == Node::Kind::array) return stated;
-  const std::optional<Handler> preset = running_handler(document, part);
+  const auto on_its_board = [&](Handler named) { return with_preset_call(document, part, std::move(named)); };
+  const std::optional<Handler> preset =
+      handler.empty() ? running_handler(document, part) : handler_preset(stated.text).transform(on_its_board);
   return preset ? value_from_text(handler_text({{}, preset->steps})) : stated;
 }
 
@@ -183,9 +226,9 @@ std::vector<StepLine> lines_in(const Node& document, std::string_view part, cons
   return lines;
 }
 
-Node steps_in(const Node& document, std::string_view part, std::string_view list) {
-  return list == kHandlerList ? handler_in(document, part)
-                              : node_at(node_at(node_at(document, "board"), part), list);
+Node steps_in(const Node& document, std::string_view part, std::string_view list, std::string_view handler) {
+  return list == kHandlerList ? handler_in(document, part, handler)
+                              : stated_steps(document, part, list, handler);
 }
 
 std::vector<StepLine> stage_lines(const Node& document, std::string_view part, const QueueKind* queue) {

@@ -43,7 +43,10 @@ Node with_scenario(Node document, std::string_view variant, const Node& scenario
     for (const std::string_view name : variable_members())
       set_member(document, name, node_at(scenario, name));
   }
-  if (variants == 0) return document;
+  return variants == 0 ? document : with_variant_patch(std::move(document), variant, scenario);
+}
+
+Node with_variant_patch(Node document, std::string_view variant, const Node& scenario) {
   const Node changes = patch_between(without_others(document, variable_members()),
                                      without_others(scenario, variable_members()));
   Node& patch = patch_of(document, variant);

@@ -16,6 +16,9 @@ Node scenario_of(const Node& document, std::string_view variant);
 // variant depends on it.
 Node with_scenario(Node document, std::string_view variant, const Node& scenario);
 
+// Stores it as the variant's difference from the file, also if the file has no other variant.
+Node with_variant_patch(Node document, std::string_view variant, const Node& scenario);
+
 // Appends a copy of the variant. A file without variants gets two: the original and the copy.
 Node with_variant_copied(Node document, std::string_view variant);
 Node without_variant(Node document, std::string_view variant);

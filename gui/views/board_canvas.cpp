@@ -15,6 +15,15 @@ constexpr float kCardInset = 14, kCardIndent = 48, kCardHead = 56, kStepRow = 21
 constexpr float kAroundBoard = 8;  // room for the cards of replicas, and for the focus
 constexpr std::size_t kMostChips = 12;
 
+float height_of_handlers(const CardFace& face) {
+  std::size_t names = 0, steps = 0;
+  for (const HandlerFace& handler : face.handlers) {
+    if (!handler.name.empty()) ++names;
+    steps = std::max(steps, handler.steps.size());
+  }
+  return kStepRow * static_cast<float>(names + steps);
+}
+
 LayoutPoint size_of_card(const Ui& ui, const CardFace& face) {
   const Signs signs(ui);
   const auto width_of = [&](float size, const std::string& words, bool bold) {
@@ -22,14 +31,17 @@ LayoutPoint size_of_card(const Ui& ui, const CardFace& face) {
   };
   float width = kCardIndent + kCardInset +
                 std::max(width_of(kBodyText, face.title, true), width_of(kSmallText, face.subtitle, false));
-  for (const StepFace& step : face.steps)
-    width = std::max(width, kCardIndent + kCardInset + width_of(kSmallText, step.title, true));
+  for (const HandlerFace& handler : face.handlers) {
+    width = std::max(width, 2 * kCardInset + width_of(kSmallText, handler.name, true));
+    for (const StepFace& step : handler.steps)
+      width = std::max(width, kCardIndent + kCardInset + width_of(kSmallText, step.title, true));
+  }
   width = std::max({width, face.least_width,
                     2 * kCardInset + 1 + std::min(kStatusWidth, width_of(kSmallText, face.status, true))});
   const float status =
       signs.height_of_lines(kSmallText, face.status, ui.px(width - 2 * kCardInset), true) / ui.scale;
-  return {width, kCardHead + kStepRow * static_cast<float>(face.steps.size()) +
-                     (status > 0 ? status + 3 : 0) + (face.has_chips ? kChipRow : 0) + 8};
+  return {width, kCardHead + height_of_handlers(face) + (status > 0 ? status + 3 : 0) +
+                     (face.has_chips ? kChipRow : 0) + 8};
 }
 
 }  // namespace
@@ -54,6 +66,15 @@ BoardCanvas::BoardCanvas(Ui& ui, std::vector<CardFace> cards, std::vector<LinkFa
   BoardGraph graph;
   for (const CardFace& face : cards_) graph.cards.push_back({face.role, size_of_card(ui, face)});
   for (const LinkFace& link : links_) {
+    const auto opposite = std::ranges::find_if(graph.arrows, [&link](const BoardGraph::Arrow& arrow) {
+      return arrow.from == link.to && arrow.to == link.from;
+    });
+    arrows_.push_back(
+        {static_cast<std::size_t>(opposite - graph.arrows.begin()), opposite != graph.arrows.end()});
+    if (opposite != graph.arrows.end()) {
+      opposite->is_two_way = true;
+      continue;
+    }
     const ImVec2 label = Signs(ui).size_of(kSmallText, link.label);
     graph.arrows.push_back(
         {link.from, link.to, {label.x / ui.scale, label.y / ui.scale + (ui.is_narrow ? 16.0F : 0.0F)}});
@@ -101,7 +122,8 @@ LinkPath BoardCanvas::path(std::size_t link, bool forwards) const {
   LinkPath path;
   for (std::size_t at = 0; at < path.points.size(); ++at) {
     const float share = static_cast<float>(at) / static_cast<float>(path.points.size() - 1);
-    LayoutPoint point = layout_.routes[link].at(forwards ? share : 1 - share);
+    LayoutPoint point =
+        layout_.routes[arrows_[link].arrow].at(forwards != arrows_[link].is_reversed ? share : 1 - share);
     if (!forwards) ui_.is_narrow ? point.x -= kBeside : point.y += kBeside;
     path.points[at] = on_screen(point);
   }
@@ -112,7 +134,8 @@ void BoardCanvas::draw_links() const {
   ImDrawList& list = *ImGui::GetWindowDrawList();
   const Signs signs = this->signs();
   for (std::size_t link = 0; link < links_.size(); ++link) {
-    const LinkRoute& route = layout_.routes[link];
+    LinkRoute route = layout_.routes[arrows_[link].arrow];
+    if (arrows_[link].is_reversed) std::ranges::reverse(route.points);
     const ImU32 colour = links_[link].is_down     ? ui_.theme.warning
                          : ui_.theme.outline == 0 ? ui_.theme.border
                                                   : ui_.theme.faint;
@@ -121,10 +144,13 @@ void BoardCanvas::draw_links() const {
     for (std::size_t at = 0; at + 1 < route.points.size(); ++at) list.PathLineTo(on_screen(route.points[at]));
     list.PathLineTo(
         Track{tip, before}.at(std::min(0.9F, signs.px(4) / std::hypot(tip.x - before.x, tip.y - before.y))));
-    list.PathStroke(colour, 0, signs.px(2.5F));
+    // The opposite link has drawn the line and its label. This one adds its own head, and a cross near it.
+    const bool draws_line = !arrows_[link].is_reversed;
+    draws_line ? list.PathStroke(colour, 0, signs.px(2.5F)) : list.PathClear();
     signs.arrow_head(before, tip, 11, colour);
-    signs.centred(on_screen(route.label.center()), kSmallText,
-                  links_[link].is_down ? colour : ui_.theme.faint, links_[link].label);
+    if (draws_line)
+      signs.centred(on_screen(route.label.center()), kSmallText,
+                    links_[link].is_down ? colour : ui_.theme.faint, links_[link].label);
     if (links_[link].is_down) signs.cross(on_screen(route.at(0.75F)), signs.px(5), colour, 2);
   }
 }
@@ -152,18 +178,39 @@ void BoardCanvas::draw_card(std::size_t card, bool is_hovered) const {
                                             : theme.accent);
   signs.words(at(kCardIndent, face.subtitle.empty() ? 20 : 11), kBodyText, theme.text, face.title, true);
   signs.words(at(kCardIndent, 31), kSmallText, theme.faint, face.subtitle);
-  float y = kCardHead;
-  for (const StepFace& step : face.steps) {
-    const ImU32 dot = !step.is_running ? theme.ink : step.is_repeat ? theme.warning : theme.accent;
-    ImGui::GetWindowDrawList()->AddCircleFilled(at(26, y + 8), signs.px(step.is_running ? 5 : 3), dot, 16);
-    signs.words(at(kCardIndent, y), kSmallText, step.is_running ? theme.text : theme.faint, step.title,
-                step.is_running);
-    y += kStepRow;
-  }
-  signs.lines(at(kCardInset, y + 1), kSmallText, face.status_colour != 0 ? face.status_colour : theme.text,
-              face.status, box.width() - signs.px(2 * kCardInset), face.status_colour != 0);
+  draw_handlers(face, at(0, kCardHead));
+  signs.lines(at(kCardInset, kCardHead + height_of_handlers(face) + 1), kSmallText,
+              face.status_colour != 0 ? face.status_colour : theme.text, face.status,
+              box.width() - signs.px(2 * kCardInset), face.status_colour != 0);
   if (face.has_chips)
     draw_chips(face, {at(kCardInset, 0).x, box.to.y - signs.px(22)}, box.to.x - signs.px(kCardInset / 2));
+}
+
+void BoardCanvas::draw_handlers(const CardFace& face, ImVec2 corner) const {
+  const Theme& theme = ui_.theme;
+  const Signs signs = this->signs();
+  const auto at = [&](float x, float y) { return ImVec2(corner.x + signs.px(x), corner.y + signs.px(y)); };
+  float y = 0;
+  for (std::size_t ordinal = 0; ordinal < face.handlers.size(); ++ordinal) {
+    const HandlerFace& handler = face.handlers[ordinal];
+    const bool is_open = ordinal == face.open_handler;
+    if (!handler.name.empty()) {
+      signs.words(at(kCardInset, y), kSmallText,
+                  handler.is_running ? theme.accent
+                  : is_open          ? theme.text
+                                     : theme.faint,
+                  handler.name, true);
+      y += kStepRow;
+    }
+    if (!is_open) continue;
+    for (const StepFace& step : handler.steps) {
+      const ImU32 dot = !step.is_running ? theme.ink : step.is_repeat ? theme.warning : theme.accent;
+      ImGui::GetWindowDrawList()->AddCircleFilled(at(26, y + 8), signs.px(step.is_running ? 5 : 3), dot, 16);
+      signs.words(at(kCardIndent, y), kSmallText, step.is_running ? theme.text : theme.faint, step.title,
+                  step.is_running);
+      y += kStepRow;
+    }
+  }
 }
 
 void BoardCanvas::draw_chips(const CardFace& face, ImVec2 left, float right) const {

@@ -32,13 +32,20 @@ struct StepFace {
   bool is_running = false, is_repeat = false;
 };
 
+struct HandlerFace {
+  std::string name;  // empty for a plain `handler`, which has no row of its own
+  std::vector<StepFace> steps{};
+  bool is_running = false;
+};
+
 // What a card shows. Its size follows from its texts, so none of them is cut.
 struct CardFace {
   std::string name;
   const PartKind* kind = nullptr;
   Role role{};
   std::string title, subtitle;
-  std::vector<StepFace> steps{};
+  std::vector<HandlerFace> handlers{};
+  std::size_t open_handler = 0;  // only its steps are shown, but the card has room for those of any
   std::string status{};
   ImU32 status_colour = 0, border = 0;  // 0: the usual color
   bool has_replicas = false, has_chips = false, is_damaged = false;
@@ -91,11 +98,18 @@ class BoardCanvas {
  private:
   [[nodiscard]] ImVec2 on_screen(LayoutPoint point) const;
   [[nodiscard]] float least_zoom() const;
+  void draw_handlers(const CardFace& face, ImVec2 corner) const;
   void draw_chips(const CardFace& face, ImVec2 left, float right) const;
 
   Ui& ui_;
   std::vector<CardFace> cards_;
   std::vector<LinkFace> links_;
+  // Two opposite links share an arrow.
+  struct ArrowOfLink {
+    std::size_t arrow = 0;
+    bool is_reversed = false;
+  };
+  std::vector<ArrowOfLink> arrows_;  // by link
   float width_;
   BoardLayout layout_;
   float zoom_ = 1;

@@ -34,11 +34,16 @@ void add_role_counts(CountList& list, const Board& board, const Part& part, cons
                      const Theme& theme) {
   switch (part.role) {
     case Role::publisher:
-      list.add(later("published {1}"), counts.published);
+      list.add(board.links[index(part.links.front())].carries_requests ? later("requests {1}")
+                                                                       : later("published {1}"),
+               counts.published);
       list.add(later("accepted {1}"), counts.confirmed);
+      list.add_if_any(later("to retry {1}"), counts.to_retry, theme.warning);
       return list.add_if_any(later("✗ failed {1}"), counts.told_failed, theme.bad);
     case Role::broker:
+      if (counts.ready == 0) list.add_if_any(later("delayed {1}"), counts.delayed);
       list.add(later("queue {1}"), counts.ready);
+      if (counts.ready > 0) list.add_if_any(later("delayed {1}"), counts.delayed);
       list.add(later("unacked {1}"), counts.unsettled);
       list.add_if_any(later("to retry {1}"), counts.to_retry, theme.warning);
       list.add_if_any(later("◆ dead letters {1}"), counts.dead_lettered, theme.warning);
@@ -69,7 +74,7 @@ std::vector<CountLine> count_lines(Player& player, std::size_t board, const std:
   const std::size_t first = player.sketch(board).index_of(part);
   PartCounts counts = player.counts(board)[first];
   for (std::size_t other = first + 1; other < run.parts.size(); ++other) {
-    if (run.parts[other].first_replica != first) continue;
+    if (run.parts[other].first_replica != first || run.parts[other].sends_requests()) continue;
     const PartCounts& replica = player.counts(board)[other];
     counts.handled += replica.handled;
     counts.up = counts.up && replica.up;

@@ -15,6 +15,7 @@ CardFace& face_of_part(std::vector<CardFace>& faces, const Board& board, PartId 
 void add_messages(std::vector<CardFace>& faces, const Board& board, const State& state) {
   for (const MessageRow& row : state.messages) {
     if (row.state != MessageState::ready && row.state != MessageState::unsettled) continue;
+    if (board.parts[index(row.broker)].sends_requests()) continue;
     const bool is_ready = row.state == MessageState::ready;
     face_of_part(faces, board, row.broker)
         .add_chip({row.job, is_ready, row.deliveries > (is_ready ? 0U : 1U)});
@@ -27,15 +28,19 @@ void add_messages(std::vector<CardFace>& faces, const Board& board, const State&
   }
 }
 
+// Also opens a running handler in each card.
 void mark_running_steps(std::vector<CardFace>& faces, const Board& board, const State& state) {
   for (const Part& part : board.parts) {
     for (std::uint32_t worker = 0; worker < part.workers && part.role == Role::consumer; ++worker) {
       const AttemptRow& attempt = state.attempts[part.first_worker + worker];
-      std::vector<StepFace>& steps = faces[part.first_replica].steps;
-      if (!attempt.is_active() || attempt.step >= part.handler_steps ||
-          part.steps[attempt.step].stated >= steps.size())
-        continue;
-      StepFace& step = steps[part.steps[attempt.step].stated];
+      CardFace& face = faces[part.first_replica];
+      if (!attempt.is_active() || attempt.handler >= face.handlers.size()) continue;
+      if (!face.handlers[face.open_handler].is_running) face.open_handler = attempt.handler;
+      HandlerFace& shown = face.handlers[attempt.handler];
+      shown.is_running = true;
+      const std::span<const BoardStep> steps = board.handlers_of(part)[attempt.handler].handler();
+      if (attempt.step >= steps.size() || steps[attempt.step].stated >= shown.steps.size()) continue;
+      StepFace& step = shown.steps[steps[attempt.step].stated];
       step.is_running = true;
       step.is_repeat = step.is_repeat || attempt.number > 1;
     }
@@ -86,13 +91,17 @@ BoardCanvas canvas_of(Player& player, std::size_t board, float width) {
     CardFace& face = faces.emplace_back(
         CardFace{part.name, part.kind, part.role, printable(part.name) + replicas, part.summary});
     face.has_replicas = part.replicas > 1;
-    for (const std::string& step : part.steps) face.steps.push_back({step});
+    const bool is_in_hand = board == 0 && player.drawer == Drawer::part && player.part_in_hand() == part.name;
+    for (const SketchHandler& handler : part.handlers) {
+      if (is_in_hand && handler.name == player.handler_in_hand()) face.open_handler = face.handlers.size();
+      HandlerFace& shown = face.handlers.emplace_back(HandlerFace{handler.name});
+      for (const std::string& step : handler.steps) shown.steps.push_back({step});
+    }
     if (!part.problems.empty()) {
       face.status = "! " + part.problems.front();
       face.status_colour = face.border = theme.warning;
     }
-    if (board == 0 && player.drawer == Drawer::part && player.part_in_hand() == part.name)
-      face.border = theme.accent;
+    if (is_in_hand) face.border = theme.accent;
   }
   std::vector<LinkFace> links;
   links.reserve(sketch.links.size());

@@ -33,7 +33,7 @@ class LaneDrawing {
     if (glides) flying.first = std::max(flying.first + kMostGliding, flying.last) - kMostGliding;
     const Lane::Stretch lost = lane_.bad_within(now_, lane_.way + std::max(kLeastCross, simulated(kCross_s)));
     if (flying.first == flying.last && lost.first == lost.last) return;
-    path_ = canvas_.path(run_.playback.board().links[index(lane_.link)].first_replica, lane_.forwards);
+    path_ = canvas_.path(link_.first_replica, lane_.forwards);
     draw_flying(flying, way, under_pointer);
     for (std::size_t at = lost.first; at < lost.last; ++at) {
       const Flight& flight = lane_.flights[lane_.bad[at]];
@@ -86,7 +86,7 @@ class LaneDrawing {
   void look_for_pointer(std::size_t flight, ImVec2 point, std::optional<PickedFlight>& under_pointer) {
     const Box box = Box{point, point}.grown(reach_);
     if (player_.ui.records)
-      player_.ui.note(std::string(name_of(lane_.kind)) + " of job " +
+      player_.ui.note(std::string(name_of(stated_crossing(link_, lane_.kind))) + " of job " +
                           std::to_string(job_number(lane_.flights[flight].job)),
                       box.from, box.to);
     if (box.contains(pointer_)) under_pointer = PickedFlight{picked_.board, picked_.lane, flight};
@@ -98,6 +98,7 @@ class LaneDrawing {
   PickedFlight picked_;
   const BoardRun& run_;
   const Lane& lane_;
+  const Link& link_ = run_.playback.board().links[index(lane_.link)];
   Time now_;
   std::size_t entries_;  // written up to now
   LinkPath path_{};

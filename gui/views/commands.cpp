@@ -48,13 +48,15 @@ void change_step(Player& player, int by) {
   const std::string part = player.part_in_hand();
   if (!player.may_change(part, "handler")) return;
   const std::string_view list = player.focuses_compensation ? kGivingUpList : kHandlerList;
-  const Node handler = steps_in(player.session.seen(), part, list);
-  if (by == 0) return player.change_steps(part, list, without_step(handler, *step), say("a step less"));
+  const std::string named = player.handler_in_hand();
+  const Node handler = steps_in(player.session.seen(), part, list, named);
+  if (by == 0)
+    return player.change_steps(part, list, without_step(handler, *step), say("a step less"), named);
   const std::size_t to = by < 0 ? *step - 1 : *step + 1;
   if (to >= handler_steps(handler).size()) return;
   player.ui.focus_wanted =
       (player.focuses_compensation ? "compensation step " : "step ") + std::to_string(to + 1);
-  player.change_steps(part, list, with_step_moved(handler, *step, to), say("move a step"));
+  player.change_steps(part, list, with_step_moved(handler, *step, to), say("move a step"), named);
 }
 
 void close_or_clear(Player& player) {

@@ -30,6 +30,8 @@ void draw_search(Player& player);  // every single fault, tried
 bool draw_fix_offer(Player& player, bool for_own_faults);
 
 void draw_handler(Player& player);
+// Chooses, adds, renames and removes the `handlers` of the part in hand.
+void draw_handler_choice(Player& player, const std::string& part);
 
 // `common` leaves out the rarely used parameters that the part does not state.
 enum class ParamsShown : std::uint8_t { common, all };

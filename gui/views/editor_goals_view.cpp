@@ -81,8 +81,15 @@ void draw_goal_choices(Player& player, const Node& goals) {
   if (!ImGui::BeginPopup("measures")) return;
   std::vector<const MeasureKind*> measures(measure_kinds().begin(), measure_kinds().end());
   if (player.session.problems().empty()) {
-    for (const MeasureKind* measure : measures_of_effects(player.session.board(0).playback.board()))
-      measures.push_back(measure);
+    const Board& board = player.session.board(0).playback.board();
+    for (const MeasureKind* measure : measures_of_effects(board)) measures.push_back(measure);
+    const std::vector<std::string_view> producers = producer_names(board);
+    for (const MeasureKind* measure : measure_kinds()) {
+      if (measure->of_producer == nullptr || producers.size() < 2) continue;
+      for (const std::string_view producer : producers)
+        measures.push_back(find_measure_kind(std::string(measure->name).append(" of ").append(producer)));
+    }
+    std::erase(measures, nullptr);
   }
   for (const MeasureKind* measure : measures) {
     if (goals.find(measure->name) != nullptr) continue;

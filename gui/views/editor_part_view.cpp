@@ -8,6 +8,7 @@
 #include "gui/views/player.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/scenario/stated_links.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -68,9 +69,11 @@ void draw_part_link(Player& player, const Node& link, std::size_t at) {
 
 void draw_part_links(Player& player, const std::string& part) {
   const SharedList<Node> links = node_at(player.session.seen(), "links").items;
-  for (std::size_t at = 0; at < links.size(); ++at) {
-    if (text_at(links[at], "from") == part || text_at(links[at], "to") == part)
-      draw_part_link(player, links[at], at);
+  const std::vector<StatedLink> pairs = stated_links(player.session.seen());
+  for (std::size_t at = 0; at < pairs.size(); ++at) {
+    const StatedLink& pair = pairs[at];
+    if (pair.from == part || pair.to == part)
+      draw_part_link(player, link_of_pair(links[pair.at], pair.from, pair.to), at);
   }
   heading(player.ui, "Add a link");
   bool is_first = true;
@@ -98,9 +101,12 @@ void draw_part_handler(Player& player, const std::string& part) {
     if (switch_field(player.ui, is_plain ? say(label) : position_words(which, state), label, is_on(state)))
       player.session.flip(which, part);
   }
+  const bool is_service = has_named_handlers(player.session.seen(), part);
+  if (is_service) draw_handler_choice(player, part);
   draw_handler(player);
   wrapped(player.ui.theme.faint, player.ui.fonts.small,
           "Select a step to set its key, destination and conditions.");
+  if (!is_service) draw_handler_choice(player, part);
 }
 
 void draw_part_tabs(Player& player, const std::string& part, bool has_handler) {
@@ -117,12 +123,8 @@ void draw_part_tabs(Player& player, const std::string& part, bool has_handler) {
     return (shown == PartTab::links ? draw_part_links : draw_part_handler)(player, part);
   ImGui::PushID(part.c_str());
   if (begin_params()) {
-    ImGui::TableNextColumn();
-    ImGui::AlignTextToFramePadding();
-    text(player.ui.theme.text, player.ui.fonts.body, "name");
-    ImGui::TableNextColumn();
-    text_field(player.ui, "part name", part, -1,
-               [&player, part](const std::string& name) { rename_part(player, part, name); });
+    name_row(player.ui, "part name", part,
+             [&player, part](const std::string& name) { rename_part(player, part, name); });
     ImGui::EndTable();
   }
   ImGui::PopID();

@@ -19,8 +19,8 @@ std::pair<std::string, std::string> fault_words(const Node& fault) {
   std::string title;
   std::string rest;
   for (const Member& member : fault.members) {
-    const std::string value =
-        member.name == "what" ? with_words(member.value.text) : scalar_text(member.value);
+    const bool is_own_name = member.name == "handler" || member.name == "topic";
+    const std::string value = is_own_name ? member.value.text : scalar_text(member.value);
     if (member.name == "kind") {
       title = value + title;
     } else if (member.name == "what" || member.name == "part") {

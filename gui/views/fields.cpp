@@ -1,12 +1,15 @@
 #include "gui/views/fields.hpp"
 
 #include <cmath>
+#include <ranges>
 #include <utility>
 
+#include "gui/logic/handler_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/signs.hpp"
 #include "io/document/patch.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
 
@@ -15,10 +18,25 @@ namespace {
 
 using Typed = std::optional<std::string>;
 
+bool takes_names(const ParamSpec& spec) { return spec.may_be_list || spec.type == ParamType::cases; }
+
+// Reads "a, b" or a JSON list. One name alone is no list, unless the parameter must be one.
+Node typed_names(const ParamSpec& spec, const std::string& typed) {
+  if (Node list = value_from_text(typed); list.kind == Node::Kind::array) return list;
+  Node list = empty_node(Node::Kind::array);
+  for (const auto name : std::views::split(std::string_view(typed), ',')) {
+    const std::string_view text = trimmed(std::string_view(name.begin(), name.end()));
+    if (!text.empty()) list.items.push_back(string_node(text));
+  }
+  if (list.items.empty()) return {};
+  return list.items.size() == 1 && spec.may_be_list ? list.items[0] : list;
+}
+
 std::string shown_value(const ParamField& field) {
+  if (takes_names(field.spec)) return joined(names_in(field.written), ", ");
   if (field.written.kind == Node::Kind::string) return field.written.text;
   if (field.written.kind == Node::Kind::null) return value_text(field.spec, field.usual);
-  if (field.spec.may_be_list) return std::string(trimmed(document_text(field.written)));
+
   const auto value = read_value(field.spec, field.written);
   return value ? value_text(field.spec, *value) : field.written.text;
 }
@@ -73,15 +91,22 @@ Typed draw_typed(Ui& ui, const ParamField& field, const std::string& shown, cons
 // Returns nothing, and tells why, if the parameter cannot have that value.
 std::optional<Node> typed_value(Player& player, const ParamSpec& spec, const std::string& typed) {
   if (typed.empty()) return Node{};
-  Node value = value_from_text(typed);
-  if (spec.may_be_list && value.kind == Node::Kind::array) return value;
-  if (spec.type == ParamType::choice || spec.type == ParamType::part || spec.type == ParamType::name ||
+  Node value = takes_names(spec) ? typed_names(spec, typed) : value_from_text(typed);
+  if (value.kind == Node::Kind::null && takes_names(spec)) return value;
+  const bool is_word = spec.type == ParamType::choice || spec.type == ParamType::part ||
+                       spec.type == ParamType::name || spec.type == ParamType::topic;
+  if ((is_word && !takes_names(spec)) ||
       (value.kind != Node::Kind::array && spec.type == ParamType::arrivals))
     value = string_node(typed);
-  const auto read = read_value(spec, value);
-  if (read) return value;
-  player.tell(with_words(spec.name) + ": " + read.error(), true);
-  return std::nullopt;
+  const bool is_list = spec.may_be_list && !value.items.empty();
+  for (const Node& each :
+       is_list ? std::vector<Node>(value.items.begin(), value.items.end()) : std::vector{value}) {
+    if (const auto read = read_value(spec, each); !read) {
+      player.tell(with_words(spec.name) + ": " + read.error(), true);
+      return std::nullopt;
+    }
+  }
+  return value;
 }
 
 void draw_param_name(const Ui& ui, const ParamField& field) {
@@ -168,6 +193,14 @@ bool begin_params() {
   ImGui::TableSetupColumn("name", ImGuiTableColumnFlags_WidthStretch, 1.0F);
   ImGui::TableSetupColumn("value", ImGuiTableColumnFlags_WidthStretch, 1.2F);
   return true;
+}
+
+void name_row(Ui& ui, const std::string& widget, const std::string& name, const TextSetter& rename) {
+  ImGui::TableNextColumn();
+  ImGui::AlignTextToFramePadding();
+  text(ui.theme.text, ui.fonts.body, "name");
+  ImGui::TableNextColumn();
+  text_field(ui, widget, name, -1, rename);
 }
 
 void draw_param(Player& player, const ParamField& field, const std::function<void(Node)>& set) {

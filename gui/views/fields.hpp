@@ -43,6 +43,8 @@ struct ParamField {
 
 // Begins the table that draw_param() fills. If it returns true, end it with ImGui::EndTable().
 bool begin_params();
+// Draws the row in which a part or a handler is renamed.
+void name_row(Ui& ui, const std::string& widget, const std::string& name, const TextSetter& rename);
 // Draws one row. `set` gets a new, valid value, as in text_field(); a null node restores the default.
 void draw_param(Player& player, const ParamField& field, const std::function<void(Node)>& set);
 

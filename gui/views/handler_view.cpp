@@ -11,15 +11,16 @@
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
 #include "io/document/node_edit.hpp"
+#include "io/scenario/stated_links.hpp"
 #include "io/values/value_parts.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {
 namespace {
 
-// A part's `handler` or `on_giving_up`.
+// The `handler` or `on_giving_up` of a part, or of a member of its `handlers`.
 struct EditedSteps {
-  std::string part;
+  std::string part, handler;
   bool compensates = false;
 
   [[nodiscard]] std::string_view member() const { return compensates ? kGivingUpList : kHandlerList; }
@@ -29,18 +30,33 @@ struct EditedSteps {
 };
 
 void change(Player& player, const EditedSteps& list, Node handler, std::string name) {
-  player.change_steps(list.part, list.member(), std::move(handler), std::move(name));
+  player.change_steps(list.part, list.member(), std::move(handler), std::move(name), list.handler);
+}
+
+// The parts that the step's `to` can name. A publish through an outbox goes to a broker of the relay.
+std::vector<std::string> destinations_of(const Player& player, const std::string& part,
+                                         const StepKind& kind) {
+  std::vector<std::string> linked;
+  for (const StatedLink& link : stated_links(player.session.seen())) {
+    const PartKind *from = player.kind_of(link.from), *to = player.kind_of(link.to);
+    const bool is_relayed = kind.role == StepRole::publishes && from != nullptr && to != nullptr &&
+                            from->role == Role::relay && to->role == Role::broker;
+    if ((link.from == part || is_relayed) && !std::ranges::contains(linked, link.to))
+      linked.push_back(link.to);
+  }
+  if (kind.runs_in_worker) linked.push_back(part);
+  return linked;
+}
+
+std::string note_of_list(const Player& player, const EditedSteps& list) {
+  return player.session.note_of(steps_path(player.session.seen(), list.part, list.member(), list.handler));
 }
 
 // Draws a field for everything that the step can state, such as its key, its destination and its conditions.
 void draw_options(Player& player, const EditedSteps& list, const Node& handler, const Node& step,
                   std::size_t at) {
   const StepKind& kind = *find_step_kind(step_name(step));
-  std::vector<std::string> linked;
-  for (const Node& link : node_at(player.session.seen(), "links").items) {
-    if (text_at(link, "from") == list.part) linked.push_back(text_at(link, "to"));
-  }
-  if (kind.runs_in_worker) linked.push_back(list.part);
+  const std::vector<std::string> linked = destinations_of(player, list.part, kind);
   const std::vector<ParamSpec> specs = step_params(kind);
   for (const ParamSpec& spec : specs) {
     if (spec.name == "key" && !step_key(step).empty())
@@ -170,9 +186,8 @@ void draw_addition(Player& player, const EditedSteps& list, const Node& handler,
 }
 
 // A level changes the compensation on its stage, so it is only listed here.
-void draw_compensation(Player& player, const std::string& part) {
-  const EditedSteps list{part, true};
-  const Node written = steps_in(player.session.seen(), part, kGivingUpList);
+void draw_compensation(Player& player, const EditedSteps& list) {
+  const Node written = steps_in(player.session.seen(), list.part, kGivingUpList, list.handler);
   const std::vector<Node> steps = handler_steps(written);
   const bool is_free = player.levels.level() == nullptr;
   if (!is_free && steps.empty()) return;
@@ -184,7 +199,7 @@ void draw_compensation(Player& player, const std::string& part) {
   }
   if (is_free) draw_addition(player, list, written, steps.size());
   ImGui::PopID();
-  const std::string note = player.session.note_of("board." + part + ".on_giving_up");
+  const std::string note = note_of_list(player, list);
   if (!note.empty()) wrapped(player.ui.theme.warning, player.ui.fonts.small, say("This list {1}.", {note}));
 }
 
@@ -196,29 +211,30 @@ void draw_handler(Player& player) {
       player.levels.level() != nullptr ? player.session.consumer() : player.part_in_hand();
   const PartKind* kind = player.kind_of(part);
   if (kind == nullptr || kind->role != Role::consumer || is_called(player.session.seen(), part)) return;
-  const Node handler = handler_in(player.session.seen(), part);
+  const EditedSteps list{part, player.levels.level() != nullptr ? "" : player.handler_in_hand()};
+  const Node handler = handler_in(player.session.seen(), part, list.handler);
   const std::vector<Node> steps = handler_steps(handler);
-  heading(player.ui, say("Handler of {1}", {part}));
+  heading(player.ui, list.handler.empty() ? say("Handler of {1}", {part}) : say("Steps"));
   // Of a level with a switch the steps are not built by hand.
   const ChangeRule* rule = player.levels.rule(part, "handler");
   const bool allowed = player.levels.level() == nullptr || (rule != nullptr && rule->one_of.empty());
   player.focused_step.reset();
   for (std::size_t at = 0; at < steps.size(); ++at) {
     if (allowed) {
-      draw_step(player, {part}, handler, steps, at);
+      draw_step(player, list, handler, steps, at);
     } else {
       text(player.ui.theme.faint, player.ui.fonts.body,
            std::to_string(at + 1) + "   " + step_name(steps[at]));
     }
   }
-  if (allowed) draw_addition(player, {part}, handler, steps.size());
-  const std::string note = player.session.note_of("board." + part + ".handler");
+  if (allowed) draw_addition(player, list, handler, steps.size());
+  const std::string note = note_of_list(player, list);
   if (!note.empty())
     wrapped(player.ui.theme.warning, player.ui.fonts.small, say("This handler {1}.", {note}));
   const std::span<const ParamSpec> specs = kind->params();
   if (std::any_of(specs.begin(), specs.end(),
                   [](const ParamSpec& spec) { return spec.name == kGivingUpList; }))
-    draw_compensation(player, part);
+    draw_compensation(player, {part, list.handler, true});
 }
 
 }  // namespace ackboard

@@ -28,7 +28,10 @@ std::string step_asked(const Player& player, const PickedFlight& picked) {
   if (link.talk != Talk::asking) return {};
   const Flight& flight = *flight_of(player, picked);
   if (flight.request == 0) return say("a rollback");
-  return std::string(board.parts[index(link.client)].steps[flight.step].kind->name);
+  const FaultPoint point = Flights::point_of(lane_of(player, picked), flight);
+  const BoardHandler& handler = board.handler_of(QueueId{point.queue}, point.route, link.client);
+  const std::string step(handler.steps[flight.step].kind->name);
+  return handler.name().empty() ? step : say("{1} in {2}", {step, handler.name()});
 }
 
 // {1}: the job.
@@ -55,17 +58,25 @@ const char* crossing_words(Crossing crossing) {
 std::string flight_words(const Player& player, const PickedFlight& picked) {
   const Flight* flight = flight_of(player, picked);
   if (flight == nullptr) return {};
-  std::string words = say(crossing_words(lane_of(player, picked).kind), {job_number(flight->job)});
-  if (const std::string step = step_asked(player, picked); !step.empty())
+  const Board& board = player.session.board(picked.board).playback.board();
+  const Lane& lane = lane_of(player, picked);
+  const Link& link = board.links[index(lane.link)];
+  std::string words = say(crossing_words(stated_crossing(link, lane.kind)), {job_number(flight->job)});
+  const std::string& topic = board.routes[index(Flights::point_of(lane, *flight).route)].topic;
+  if (const std::string step = step_asked(player, picked); !step.empty()) {
     words = say("{1}, for {2}", {words, step});
-  if (flight->number > 0) words = say("{1}, delivery {2}", {words, flight->number});
+  } else if (!topic.empty()) {
+    words = say("{1}, topic {2}", {words, topic});
+  }
+  if (flight->number > 0)
+    words = say(link.carries_requests ? later("{1}, attempt {2}") : later("{1}, delivery {2}"),
+                {words, flight->number});
   if (flight->refused) words = say("{1} (refused)", {words});
   if (flight->is_repeat()) words = say("{1} (duplicate)", {words});
   if (flight->end == FlightEnd::lost) words = say("{1}: lost", {words});
   if (flight->end != FlightEnd::undelivered) return words;
-  return lane_of(player, picked).kind == Crossing::acknowledgment
-             ? say("{1}: too late to count", {words})
-             : say("{1}: its connection is gone", {words});
+  return lane.kind == Crossing::acknowledgment ? say("{1}: too late to count", {words})
+                                               : say("{1}: its connection is gone", {words});
 }
 
 void pick(Player& player, const PickedFlight& picked) {

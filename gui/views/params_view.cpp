@@ -32,7 +32,7 @@ void set(Player& player, const std::string& part, const ParamSpec& spec, Node va
 }
 
 // These are the settings that most designs change: the product, the size, and what a retry does.
-bool is_common(const ParamSpec& spec, bool is_called) {
+bool is_common(const ParamSpec& spec, Role role, bool is_called) {
   static constexpr std::array<std::string_view, 13> kCommon{"product",
                                                             "handling_time",
                                                             "idempotency_keys",
@@ -47,6 +47,7 @@ bool is_common(const ParamSpec& spec, bool is_called) {
                                                             "vcpu",
                                                             "memory"};
   if (is_called) return is_one_of(std::span(kCommon).first(3), spec.name);
+  if (spec.type == ParamType::topic) return role != Role::consumer;
   return spec.makes_bigger || spec.is_traffic || is_one_of(kCommon, spec.name);
 }
 
@@ -69,9 +70,13 @@ void draw_param_table(Player& player, const std::string& part, ParamsShown shown
   if (begin_params()) {
     for (const ParamSpec& spec : kind.params()) {
       if (spec.type == ParamType::handler || spec.type == ParamType::steps ||
-          !player.may_change(part, spec.name))
+          spec.type == ParamType::handlers || !player.may_change(part, spec.name))
         continue;
-      const bool is_first = is_common(spec, called) || written.find(spec.name) != nullptr;
+      const bool is_for_follower =
+          kind.role == Role::publisher && (spec.name == "delay" || spec.name == "if");
+      const bool is_first = (is_for_follower ? player.kind_of(text_at(written, "jobs")) != nullptr
+                                             : is_common(spec, kind.role, called)) ||
+                            written.find(spec.name) != nullptr;
       if (shown == ParamsShown::common && !is_first) continue;
       ParamField field{spec, (part + " ").append(spec.name), node_at(written, spec.name), spec.get(defaults)};
       for (const Member& other : spec.type == ParamType::part ? board.members : SharedList<Member>()) {

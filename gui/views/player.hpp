@@ -224,14 +224,18 @@ class Player {
   // The part whose parameters are shown, and its kind; nullptr if there is none.
   [[nodiscard]] std::string part_in_hand() const;
   [[nodiscard]] const PartKind* kind_of(const std::string& part) const;
+  // The handler of that part whose steps are shown. It is empty for a plain `handler`.
+  [[nodiscard]] std::string handler_in_hand() const;
   // What the open level lets a person change; all of it in free play.
   [[nodiscard]] bool may_change(const std::string& part, std::string_view parameter) const;
   [[nodiscard]] bool may_use_step(const std::string& part, std::string_view step) const;
   // Fails if the open level does not allow this value of the parameter.
   [[nodiscard]] std::expected<void, std::string> check_setting(const std::string& part, const ParamSpec& spec,
                                                                const Value& value) const;
-  // `list` is the part's `handler` or `on_giving_up`, and `name` that of the change.
-  void change_steps(const std::string& part, std::string_view list, Node steps, std::string name);
+  // `list` is the `handler` or `on_giving_up` of the part or of its named handler. `name` is that of the
+  // change.
+  void change_steps(const std::string& part, std::string_view list, Node steps, std::string name,
+                    const std::string& handler = {});
   std::optional<std::size_t> focused_step;  // of the handler, by the keyboard or a click
   bool focuses_compensation = false;        // that step is one of `on_giving_up`
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "gui/logic/board_edit.hpp"
+#include "gui/logic/step_words.hpp"
 #include "gui/views/player.hpp"
 
 namespace ackboard {
@@ -14,6 +15,11 @@ std::string Player::part_in_hand() const {
 }
 
 const PartKind* Player::kind_of(const std::string& part) const { return kind_of_part(session.seen(), part); }
+
+std::string Player::handler_in_hand() const {
+  const std::vector<std::string> names = handler_names(session.seen(), part_in_hand());
+  return std::ranges::contains(names, editor.handler) ? editor.handler : names.front();
+}
 
 bool Player::may_change(const std::string& part, std::string_view parameter) const {
   return levels.level() == nullptr || levels.rule(part, parameter) != nullptr;
@@ -33,10 +39,12 @@ std::expected<void, std::string> Player::check_setting(const std::string& part, 
   return check_allowed(*rule, canonical(value));
 }
 
-void Player::change_steps(const std::string& part, std::string_view list, Node steps, std::string name) {
+void Player::change_steps(const std::string& part, std::string_view list, Node steps, std::string name,
+                          const std::string& handler) {
   if (levels.level() != nullptr)
     return session.set_value({"board", part, std::string(list)}, std::move(steps), std::move(name));
-  session.change_variant(with_part_steps(session.scenario(), part, list, std::move(steps)), std::move(name));
+  session.change_variant(with_part_steps(session.scenario(), part, list, std::move(steps), handler),
+                         std::move(name));
 }
 
 const std::vector<PartCounts>& Player::counts(std::size_t board) {

@@ -181,7 +181,7 @@ void crash_on_stage(Player& player, int after_step) {
   if (attempt == nullptr) return;
   const Playback& playback = stage.run().playback;
   const MessageRow& message = playback.last_state().messages[index(attempt->key.message)];
-  const Part& worker = playback.board().parts[index(attempt->part)];
+  const BoardHandler& worker = playback.board().handler_of(message.queue, message.route, attempt->part);
   std::size_t place = worker.steps.size() - 1;
   while (row_of_step(worker, place) > after_step) --place;
   const BoardStep& step = worker.steps[place];
@@ -194,7 +194,8 @@ void crash_on_stage(Player& player, int after_step) {
                          .queue = static_cast<std::uint8_t>(message.queue),
                          .job = attempt->job,
                          .copy = message.copy,
-                         .number = attempt->key.delivery};
+                         .number = attempt->key.delivery,
+                         .route = message.route};
   Stage::Run run = run_with_fault(player, fault_at(playback, point));
   if (!run) return;
   // An attempt that skips to its end, or fails before, never comes to that step.

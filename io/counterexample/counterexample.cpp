@@ -34,6 +34,13 @@ Node fault_node(const FaultKind& kind, const std::any& params) {
   return node;
 }
 
+bool is_at_place(const Board& board, const Fault& fault, const FaultPoint& point) {
+  if (!is_of_link(point.question)) return point.place == fault.place;
+  const Link& link = board.links[point.place];
+  return point.question == Question::membership ? link.client == board.links[fault.place].client
+                                                : index(link.connection) == fault.place;
+}
+
 // Which of the points that the fault selects in that run is its own, from 1. 0 if it selects no other.
 std::uint32_t place_among_selected(const Board& board, const Fault& fault, std::uint64_t seed,
                                    const std::vector<Injection>& schedule, const FaultPoint& own) {
@@ -52,7 +59,8 @@ std::uint32_t place_among_selected(const Board& board, const Fault& fault, std::
         simulation.set_event_limit(simulation.state().counters.events + 10 * usual_run_length(board));
       }
       if (point == own || point.what != fault.what || point.after != fault.after ||
-          point.place != fault.place || !fault.select.matches(point, simulation.now()))
+          !is_at_place(board, fault, point) || !fault.select.matches(point, simulation.now()) ||
+          !fault.has_names_of(board, point))
         continue;
       if (is_hit) return 1;
       ++others;
@@ -67,12 +75,15 @@ Node exact_fault(const Board& board, const SearchOptions& options, const std::ve
                  std::size_t which) {
   const Injection& injection = schedule[which];
   const FaultKind& kind = kind_of(board, injection.point);
-  if (injection.at != kNever) return fault_node(kind, kind.exactly(board, injection, 0));
+  // A delivery that is held back is the only one with its names.
+  if (injection.at != kNever || injection.point.question == Question::travelling)
+    return fault_node(kind, kind.exactly(board, injection, 0));
   Fault fault;
   fault.kind = &kind;
   fault.params = kind.exactly(board, injection, 0);
   std::vector<FaultKind::Complaint> complaints;
   kind.compile(board, fault, complaints);
+  resolve_selector(board, fault, complaints);
   fault.select.nth.reset();
   const std::uint32_t nth = place_among_selected(board, fault, options.seed, schedule, injection.point);
   return fault_node(kind, kind.exactly(board, injection, nth));

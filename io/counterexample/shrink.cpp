@@ -8,6 +8,7 @@
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "sim/report.hpp"
@@ -224,6 +225,7 @@ void drop_goal(Variant& variant, const MeasureKind& measure) {
 }  // namespace
 
 void limit_jobs(Node& users, std::uint32_t jobs) {
+  jobs *= static_cast<std::uint32_t>(std::max<std::size_t>(node_at(users, "cases").items.size(), 1));
   Node* number = users.find("jobs");
   if (number != nullptr && number->integer > std::int64_t{jobs}) {
     *number = value_from_text(std::to_string(jobs));

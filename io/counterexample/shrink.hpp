@@ -9,7 +9,7 @@
 
 namespace ackboard {
 
-// Leaves a producer at most `jobs` jobs: their number, and their times where those are listed.
+// Leaves a producer at most `jobs` jobs of each case: their number, and their times where those are listed.
 void limit_jobs(Node& users, std::uint32_t jobs);
 
 // Why there might be an even smaller one.

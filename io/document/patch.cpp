@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "io/document/node_edit.hpp"
 #include "io/text/decimal_text.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
@@ -57,14 +58,13 @@ void merge_members(Node& target, const SharedList<Member>& changes) {
 }
 
 // "a.b.c" step by step. Steps are counted, because a path of a million of them would build a tree that deep.
-std::optional<std::vector<std::string_view>> steps_of(std::string_view path) {
+std::optional<std::vector<std::string_view>> steps_of(const Node& root, std::string_view path) {
   std::vector<std::string_view> steps;
-  while (steps.size() < kDeepestNesting) {
-    const std::size_t dot = path.find('.');
-    steps.push_back(path.substr(0, dot));
+  for (const Node* node = &root; steps.size() < kDeepestNesting; node = &node_at(*node, steps.back())) {
+    steps.push_back(first_key(*node, path));
     if (steps.back().empty()) return std::nullopt;
-    if (dot == std::string_view::npos) return steps;
-    path.remove_prefix(dot + 1);
+    if (steps.back().size() == path.size()) return steps;
+    path.remove_prefix(steps.back().size() + 1);
   }
   return std::nullopt;
 }
@@ -185,8 +185,19 @@ Node merge_patch(Node target, const Node& patch) {
   return target;
 }
 
+std::string_view first_key(const Node& object, std::string_view dotted_path) {
+  std::string_view key = dotted_path.substr(0, dotted_path.find('.'));
+  for (const Member& member : object.members) {
+    const std::size_t size = member.name.size();
+    if (size > key.size() && dotted_path.starts_with(member.name) &&
+        (size == dotted_path.size() || dotted_path[size] == '.'))
+      key = dotted_path.substr(0, size);
+  }
+  return key;
+}
+
 std::expected<void, Problem> set_path(Node& root, std::string_view dotted_path, Node value) {
-  const auto steps = steps_of(dotted_path);
+  const auto steps = steps_of(root, dotted_path);
   if (!steps) {
     return std::unexpected(Problem{{},
                                    std::string(dotted_path),

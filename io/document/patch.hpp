@@ -27,4 +27,8 @@ Node value_from_text(std::string_view text);
 // so is a number that is too large: it was not meant as plain text.
 std::expected<void, Problem> set_text(Node& root, std::string_view dotted_path, std::string_view text);
 
+// The first key of a dotted path that starts at `object`. The name of a handler may have dots, so this is the
+// longest name of a member that fits, or else the text before the first dot.
+std::string_view first_key(const Node& object, std::string_view dotted_path);
+
 }  // namespace ackboard

@@ -28,6 +28,11 @@ void record_difference(Node& patch, const Node* base, const Node& before, const 
     Node& own = object_at(patch, member.name);
     if (old != nullptr && old->kind == Node::Kind::object && member.value.kind == Node::Kind::object) {
       record_difference(own, inherited(member.name), *old, member.value);
+    } else if (const Node* under = inherited(member.name);
+               under != nullptr && !under->members.empty() && !member.value.members.empty()) {
+      // The patch had replaced an inherited object, with which this one will merge.
+      own = empty_node(Node::Kind::object);
+      record_difference(own, under, *under, member.value);
     } else {
       own = member.value;
     }

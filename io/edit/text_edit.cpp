@@ -100,20 +100,6 @@ bool has_line_break(std::string_view text) { return text.find('\n') != std::stri
 
 bool starts_new_line(std::string_view text) { return text.starts_with('\n') || text.starts_with('\r'); }
 
-std::string one_line_text(const Node& node) {
-  std::string text;
-  for (const Node& item : node.items) text.append(text.empty() ? "" : ", ").append(one_line_text(item));
-  for (const Member& member : node.members) {
-    text.append(text.empty() ? "" : ", ").append(one_line_text(string_node(member.name)));
-    text.append(": ").append(one_line_text(member.value));
-  }
-  if (node.kind == Node::Kind::array) return "[" + text + "]";
-  if (node.kind == Node::Kind::object) return "{" + text + "}";
-  text = document_text(node);
-  text.pop_back();
-  return text;
-}
-
 std::size_t entry_count(const Node& node) { return node.items.size() + node.members.size(); }
 const Node& entry_value(const Node& node, std::size_t at) {
   return node.kind == Node::Kind::array ? node.items[at] : node.members[at].value;
@@ -139,6 +125,8 @@ class EditedText {
   void write_value(std::string_view written, const Node& before, const Node& after) {
     if (is_same_value(before, after)) return write(written);
     if (before.kind == after.kind && entry_count(before) > 0) return write_container(written, before, after);
+    if (before.kind == Node::Kind::array && !after.members.empty() && after.members[0].name == "handler")
+      return write_wrapped(written, before, after);
     write_comments(written, indentation());
     write_new(after);
   }
@@ -188,6 +176,20 @@ class EditedText {
       write_new_entry(node, at);
     }
     write(is_array ? "]" : "}");
+  }
+
+  // A list of steps that becomes the first member of an object keeps its lines and its comments.
+  void write_wrapped(std::string_view written, const Node& before, const Node& after) {
+    write("{");
+    const Layout layout{margin_at(line().size()), has_line_break(written)};
+    write(name_text(after, 0));
+    write_value(written, before, entry_value(after, 0));
+    for (std::size_t at = 1; at < entry_count(after); ++at) {
+      write(",");
+      separate(layout, entry_text(after, at).size(), false);
+      write_new_entry(after, at);
+    }
+    write("}");
   }
 
   static std::string name_text(const Node& container, std::size_t at) {
@@ -298,6 +300,20 @@ class EditedText {
 };
 
 }  // namespace
+
+std::string one_line_text(const Node& node) {
+  std::string text;
+  for (const Node& item : node.items) text.append(text.empty() ? "" : ", ").append(one_line_text(item));
+  for (const Member& member : node.members) {
+    text.append(text.empty() ? "" : ", ").append(one_line_text(string_node(member.name)));
+    text.append(": ").append(one_line_text(member.value));
+  }
+  if (node.kind == Node::Kind::array) return "[" + text + "]";
+  if (node.kind == Node::Kind::object) return "{" + text + "}";
+  text = document_text(node);
+  text.pop_back();
+  return text;
+}
 
 bool is_same_value(const Node& one, const Node& other) {
   if (one.kind != other.kind || one.boolean != other.boolean || one.text != other.text ||

@@ -22,7 +22,7 @@ namespace {
 bool is_ever_called(const Board& board, const Part& called) {
   return std::any_of(called.links.begin(), called.links.end(), [&](LinkId link) {
     const Part& worker = board.parts[index(board.links[index(link)].client)];
-    return std::any_of(worker.steps.begin(), worker.steps.end(), [link](const BoardStep& step) {
+    return std::ranges::any_of(board.steps_of(worker), [link](const BoardStep& step) {
       return step.link == link && asks_service(step.role) && !step.undoes;
     });
   });
@@ -34,14 +34,16 @@ void add_doubts_of_part(const Board& board, const Part& part, std::vector<std::s
                      R"( is never called, so the result says nothing about it; add a "call" step to the )"
                      "handler, or remove the part");
   }
-  for (const BoardStep& step : part.steps) {
-    if (const Sentence doubt = doubt_about_second_subscription(board, part, step); !doubt.empty())
-      add_once(doubts, "board." + part.drafted + " " + said(doubt));
-    if (asks_service(step.role) && stated_step(part, step).step.takes)
-      add_once(doubts,
-               "board." + part.drafted +
-                   R"( has "takes" on a request, and that time is not simulated; set "handling_time" )"
-                   "on the called part instead");
+  for (const BoardHandler& handler : board.handlers_of(part)) {
+    for (const BoardStep& step : handler.steps) {
+      if (const Sentence doubt = doubt_about_second_subscription(board, handler, step); !doubt.empty())
+        add_once(doubts, "board." + part.drafted + " " + said(doubt));
+      if (asks_service(step.role) && stated_step(handler, step).step.takes)
+        add_once(doubts,
+                 "board." + part.drafted +
+                     R"( has "takes" on a request, and that time is not simulated; set "handling_time" )"
+                     "on the called part instead");
+    }
   }
 }
 
@@ -124,7 +126,7 @@ std::vector<std::string> doubts_about_unspent_times(const Variant& variant,
     if (part.role != Role::consumer || !is_noted(variant, notes, part.drafted, "handling_time")) continue;
     const Value time = find_param_value(part, "handling_time");
     const auto spends = [](const BoardStep& step) { return step.handling; };
-    if (std::get<Delay>(time).mean == 0ns || std::any_of(part.steps.begin(), part.steps.end(), spends))
+    if (std::get<Delay>(time).mean == 0ns || std::ranges::any_of(variant.board.steps_of(part), spends))
       continue;
     add_once(doubts,
              "board." + part.drafted +

@@ -6,10 +6,12 @@
 #include <string>
 
 #include "io/document/error_limit.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/scenario/outcome_reader.hpp"
 #include "io/scenario/preset_calls.hpp"
 #include "io/scenario/problem_origins.hpp"
+#include "io/scenario/stated_links.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
@@ -157,15 +159,18 @@ Sentence is_never_silent(const Board& board, std::size_t link) {
 }
 
 std::vector<ParamSpec> declared_params() {
-  return {param<LinkDraft, &LinkDraft::from>(
-              {.name = "from",
+  return {param<LinkDraft, &LinkDraft::from>({.name = "from",
+                                              .type = ParamType::part,
+                                              .meaning = "The part that sends the publishes, deliveries or "
+                                                         "requests. A list stands for a link from each.",
+                                              .may_be_list = true,
+                                              .required = true}),
+          param<LinkDraft, &LinkDraft::to>(
+              {.name = "to",
                .type = ParamType::part,
-               .meaning = "The part that sends the publishes, deliveries or requests.",
+               .meaning = "The part that receives them. A list stands for a link to each.",
+               .may_be_list = true,
                .required = true}),
-          param<LinkDraft, &LinkDraft::to>({.name = "to",
-                                            .type = ParamType::part,
-                                            .meaning = "The part that receives them.",
-                                            .required = true}),
           {.name = "protocol",
            .type = ParamType::choice,
            .meaning = "The protocol. It sets the cost of an acknowledgment, and whether a lost publish also "
@@ -190,7 +195,7 @@ std::vector<ParamSpec> declared_params() {
                .type = ParamType::name,
                .meaning = "The queue (subscription, consumer group) that the consumer reads. Each queue gets "
                           "a copy of every message; consumers of one queue compete.",
-               .unset = "one queue for all consumers"}),
+               .unset = "the worker's name if it has `handlers`, otherwise one queue for all consumers"}),
           param<LinkDraft, &LinkDraft::heartbeat>(
               {.name = "heartbeat",
                .type = ParamType::duration,
@@ -290,9 +295,12 @@ class DraftReader {
     PartDraft part{name, kind, kind->defaults()};
     const Node stated = without_open_values(spot.node, *kind);
     read_params({stated, spot.path, spot.problems}, kind->params(), part.params, kKindMember, known_);
-    if (auto* consumer = std::any_cast<ConsumerParams>(&part.params);
-        consumer != nullptr && spot.node.find("handler") != nullptr)
-      consumer->handler = with_preset_call(document_.node, name, std::move(consumer->handler));
+    if (auto* consumer = std::any_cast<ConsumerParams>(&part.params); consumer != nullptr) {
+      if (consumer->states_handler)
+        consumer->handler = with_preset_call(document_.node, name, std::move(consumer->handler));
+      for (NamedHandler& named : consumer->handlers)
+        named.handler = with_preset_call(document_.node, name, std::move(named.handler));
+    }
     draft_.parts.push_back(std::move(part));
   }
 
@@ -317,10 +325,36 @@ class DraftReader {
       (this->*read_item)(list->at(item));
   }
 
+  // Returns false after a complaint if `from` or `to` is a list of anything but names.
+  static bool has_listed_parts(const Spot& link, std::string_view end) {
+    const std::optional<Spot> list = link.find(end);
+    if (!list || list->node.kind != Node::Kind::array) return true;
+    const auto is_name = [](const Node& item) { return item.kind == Node::Kind::string; };
+    if (!list->node.items.empty() && std::ranges::all_of(list->node.items, is_name)) return true;
+    list->complain_expected("the name of a part of the board, or a list of such names");
+    return false;
+  }
+
   void read_link_at(const Spot& spot) {
-    std::optional<LinkDraft> link = read_link(spot);
+    const std::size_t at = links_read_++;
+    std::optional<LinkDraft> link;
+    const std::vector<std::string> sources = ends_of_link(spot.node, "from"),
+                                   targets = ends_of_link(spot.node, "to");
+    if (has_listed_parts(spot, "from") && has_listed_parts(spot, "to"))
+      link = read_link({link_of_pair(spot.node, sources.front(), targets.front()), spot.path, spot.problems});
     complete_ = complete_ && link.has_value();
-    if (link) draft_.links.push_back(std::move(*link));
+    if (!link) return;
+    link->stated_at = at;
+    const bool is_listed = node_at(spot.node, "from").kind == Node::Kind::array ||
+                           node_at(spot.node, "to").kind == Node::Kind::array;
+    if (!is_listed) return draft_.links.push_back(std::move(*link));
+    // One pair more than a board allows is enough for its error.
+    for (std::size_t pair = 0; pair < sources.size() * targets.size() && draft_.links.size() <= kMostLinks;
+         ++pair) {
+      link->from = sources[pair / targets.size()];
+      link->to = targets[pair % targets.size()];
+      draft_.links.push_back(*link);
+    }
   }
 
   void read_fault_at(const Spot& spot) {
@@ -343,6 +377,7 @@ class DraftReader {
   const Spot& document_;
   KnownLists* known_;
   BoardDraft draft_;
+  std::size_t links_read_ = 0;
   bool complete_ = true;
 };
 

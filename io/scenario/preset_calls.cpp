@@ -5,6 +5,7 @@
 
 #include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
+#include "io/scenario/stated_links.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_parts.hpp"
@@ -18,11 +19,10 @@ constexpr std::string_view kHandlingTime = "handling_time";
 
 std::vector<std::string> callable_parts(const Node& document, std::string_view worker) {
   std::vector<std::string> parts;
-  for (const Node& link : node_at(document, "links").items) {
-    if (node_at(link, "from").text != worker) continue;
-    const PartKind* kind = kind_of_part(document, node_at(link, "to").text);
-    if (kind != nullptr && (kind->can_be_called || kind->role == Role::called))
-      parts.push_back(text_at(link, "to"));
+  for (const StatedLink& link : stated_links(document)) {
+    if (link.from != worker) continue;
+    const PartKind* kind = kind_of_part(document, link.to);
+    if (kind != nullptr && (kind->can_be_called || kind->role == Role::called)) parts.push_back(link.to);
   }
   return parts;
 }
@@ -35,8 +35,8 @@ bool calls_any_linked_part(const Handler& handler) {
 
 bool is_local_write(const HandlerStep& step) { return step.kind->role == StepRole::applies; }
 
-bool is_called_on_giving_up(const Node& worker, const std::string& part) {
-  const SharedList<Node>& steps = node_at(worker, "on_giving_up").items;
+bool has_call_to(const Node& list, const std::string& part) {
+  const SharedList<Node>& steps = list.items;
   return std::any_of(steps.begin(), steps.end(), [&part](const Node& step) {
     const StepKind* kind =
         find_step_kind(step.kind == Node::Kind::string ? step.text : text_at(step, "step"));
@@ -46,9 +46,15 @@ bool is_called_on_giving_up(const Node& worker, const std::string& part) {
 }
 
 bool has_several_callers(const Node& document, const std::string& part) {
-  const SharedList<Node>& links = node_at(document, "links").items;
-  return std::count_if(links.begin(), links.end(),
-                       [&part](const Node& link) { return text_at(link, "to") == part; }) > 1;
+  return std::ranges::count(stated_links(document), part, &StatedLink::to) > 1;
+}
+
+// A preset among `handlers` calls no part that another of them calls by a step of its own.
+bool is_called_by_a_handler(const Node& worker, const std::string& part) {
+  return std::ranges::any_of(node_at(worker, "handlers").members, [&part](const Member& member) {
+    return has_call_to(member.value, part) || has_call_to(node_at(member.value, "handler"), part) ||
+           has_call_to(node_at(member.value, "on_giving_up"), part);
+  });
 }
 
 // The parts to which a preset's work could go; a provider is preferred to a service. A link can be there only
@@ -62,8 +68,11 @@ std::vector<std::string> preset_callees(const Node& document, std::string_view w
     return !kind_of_part(document, part)->can_be_called;
   };
   std::erase_if(parts, [&](const std::string& part) {
-    return !calls_any_linked_part(handler) && (is_service(part) || has_several_callers(document, part)) &&
-           is_called_on_giving_up(node_at(node_at(document, "board"), worker), part);
+    const Node& stated = node_at(node_at(document, "board"), worker);
+    if (calls_any_linked_part(handler)) return false;
+    return is_called_by_a_handler(stated, part) ||
+           ((is_service(part) || has_several_callers(document, part)) &&
+            has_call_to(node_at(stated, "on_giving_up"), part));
   });
   if (!std::all_of(parts.begin(), parts.end(), is_service)) std::erase_if(parts, is_service);
   return parts;

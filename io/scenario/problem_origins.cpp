@@ -6,6 +6,7 @@
 #include <system_error>
 #include <tuple>
 
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
@@ -148,7 +149,9 @@ std::string nearest_in_steps(const BoardDraft& draft, const Node& value, const B
 
 const Node& nearest_node(const Node& root, std::string_view path) {
   const Node* node = &root;
-  for (const std::string_view step : path_steps(path)) {
+  while (!path.empty()) {
+    const std::string_view step = first_key(*node, path);
+    path.remove_prefix(std::min(step.size() + 1, path.size()));
     const Node* next = node->kind == Node::Kind::array ? element_at(node->items, step) : node->find(step);
     if (next == nullptr) break;
     node = next;
@@ -158,7 +161,12 @@ const Node& nearest_node(const Node& root, std::string_view path) {
 
 Problem located(const Node& document, const BoardDraft& draft, BoardProblem problem) {
   const StepNames steps = path_steps(problem.path);
-  const Node& node = nearest_node(document, problem.path);
+  const Node& stated = nearest_node(document, problem.path);
+  // The problem of a link with a list of parts is about the one that its message names.
+  const auto is_named = [&problem](const Node& item) { return is_among(problem.message.values, item.text); };
+  const auto named = std::ranges::find_if(stated.items, is_named);
+  const Node& node =
+      steps.front() == "links" && steps.size() == 3 && named != stated.items.end() ? *named : stated;
   Problem told{node.place, problem.path, said(problem.message), {}};
   tell_right_names(draft, steps, node, told);
   if (const std::vector<std::string_view> known(problem.known_names.begin(), problem.known_names.end());

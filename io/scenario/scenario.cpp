@@ -22,6 +22,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/values/goal_text.hpp"
+#include "sim/job_end.hpp"
 
 namespace ackboard {
 namespace {
@@ -257,8 +258,7 @@ class ScenarioReader {
           of_file != nullptr && !of_file->items.empty() && patch.changes.find("faults") != nullptr;
       variant->leaves_faults_untested = are_faults_untested;
       if (!has_open_values(*variant)) notes_.add(*variant);  // a note could be about a stand-in
-      const bool has_choice = std::any_of(variant->board.parts.begin(), variant->board.parts.end(),
-                                          [](const Part& part) { return part.end_rules.allowed.size() > 1; });
+      const bool has_choice = has_job_with_several_outcomes(variant->board);
       (has_choice ? has_choice_of_outcomes : lacks_choice_of_outcomes) = true;
       has_recovery = has_recovery || expects_recovery(*variant);
       suspend_if_open(*variant);
@@ -321,6 +321,12 @@ class ScenarioReader {
       if (measure != nullptr && measure->told_by == ToldBy::wrong_outcome && !board.judges_outcomes)
         goals.complain_name(member,
                             R"(No outcome can be wrong here; list the allowed ones under "outcomes".)");
+      if (const auto producers = producer_names(board); measure != nullptr && !measure->producer.empty() &&
+                                                        !std::ranges::contains(producers, measure->producer))
+        goals.complain_name(member,
+                            "No producer named " + in_quotes(measure->producer) + " creates jobs; expected " +
+                                choice_text(producers) + ".",
+                            nearest_name(measure->producer, producers));
       if (measure == nullptr || measure->effect.empty()) continue;
       if (std::find(names.begin(), names.end(), measure->effect) != names.end()) continue;
       goals.complain_name(member, "No job on this board has the effect " + in_quotes(measure->effect) +
@@ -380,13 +386,12 @@ std::string selection_of(const VariantHead& variant) {
 }
 
 bool expects_recovery(const Variant& variant) {
-  const std::vector<Part>& parts = variant.board.parts;
   const auto allows_undone = [](const Goal& goal) {
     return goal.measure->told_by == ToldBy::undone && goal.met_by(1);
   };
   return !variant.board.schedulers.empty() ||
          std::any_of(variant.goals.begin(), variant.goals.end(), allows_undone) ||
-         std::any_of(parts.begin(), parts.end(), [](const Part& part) { return part.compensates(); });
+         std::ranges::any_of(variant.board.handlers, &BoardHandler::compensates);
 }
 
 bool has_default_goal_on_outcomes(const Variant& variant) {

@@ -4,6 +4,7 @@
 
 #include "io/document/document.hpp"
 #include "io/document/node_edit.hpp"
+#include "io/document/patch.hpp"
 #include "io/edit/text_edit.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/unchecked_effects.hpp"
@@ -12,6 +13,7 @@
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
+#include "sim/parts/consumer_params.hpp"
 #include "sim/parts/effect_notes.hpp"
 
 namespace ackboard {
@@ -24,7 +26,7 @@ namespace {
 const Node* value_at(const Node& root, std::string_view path) {
   const Node* node = &root;
   while (node != nullptr && !path.empty()) {
-    const std::size_t dot = std::min(path.find('.'), path.size());
+    const std::size_t dot = first_key(*node, path).size();
     node = node->find(path.substr(0, dot));
     path.remove_prefix(std::min(dot + 1, path.size()));
   }
@@ -132,13 +134,11 @@ EffectSet ignored_statuses(const EndRules& rules) {
   return ignored;
 }
 
-// What the handlers of this queue, and of those upstream, apply before they reach a listed status.
-EffectSet effects_before_outcome(const Board& board, const EndRules& rules, QueueId queue) {
+// What this subscriber, and those upstream, apply before they reach a listed status.
+EffectSet effects_before_outcome(const Board& board, const EndRules& rules, SubscriberId subscriber) {
   EffectSet effects;
-  for (const QueueId above : board.queues[index(queue)].fed_by)
-    effects |= effects_before_outcome(board, rules, above);
   for (const StatusRules::Flow& flow : rules.statuses.flows) {
-    if (flow.queue != queue || !flow.is_handler) continue;
+    if (!board.subscribers[index(flow.subscriber)].reaches[index(subscriber)] || !flow.is_handler) continue;
     for (const StatusRules::Step& step : flow.steps) {
       if (!step.effect || step.undoes) continue;
       if (step.transition && rules.listed[*step.effect]) break;
@@ -153,7 +153,7 @@ EffectSet effects_kept_after_giving_up(const Board& board, const EndRules& rules
   EffectSet kept, undone;
   for (const StatusRules::Transition& each : rules.statuses.transitions) {
     if (each.is_giving_up && rules.listed[each.status])
-      kept |= effects_before_outcome(board, rules, each.queue);
+      kept |= effects_before_outcome(board, rules, each.subscriber);
   }
   for (const StatusRules::Flow& flow : rules.statuses.flows) {
     for (const StatusRules::Step& step : flow.steps) {
@@ -164,7 +164,7 @@ EffectSet effects_kept_after_giving_up(const Board& board, const EndRules& rules
 }
 
 // "`debit` or `charge`".
-std::string any_of_effects(const Part& origin, const EffectSet& effects) {
+std::string any_of_effects(const JobGroup& origin, const EffectSet& effects) {
   std::string names;
   for (std::size_t at = 0; at < origin.effects.size(); ++at) {
     if (effects[at]) names.append(names.empty() ? "`" : " or `").append(origin.effects[at].name) += '`';
@@ -177,20 +177,25 @@ std::string doubt_about_outcomes(const Board& board) {
   const auto add = [&doubts](const std::string& doubt) {
     doubts.append(doubts.empty() ? "do not list " : "; they do not list ").append(doubt);
   };
-  for (const Part& origin : board.parts) {
-    if (origin.end_rules.allowed.empty()) continue;
-    if (const EffectSet ignored = ignored_statuses(origin.end_rules); ignored.any())
-      add("the status " + any_of_effects(origin, ignored) +
+  for (const JobGroup& group : board.groups) {
+    EffectSet ignored, kept;
+    for (const EndRules& rules : group.end_rules) {
+      if (rules.allowed.empty()) continue;
+      ignored |= ignored_statuses(rules) & ~rules.spared;
+      kept |= effects_kept_after_giving_up(board, rules);
+    }
+    if (ignored.any())
+      add("the status " + any_of_effects(group, ignored) +
           ", so a job that ends in it is judged only by its other effects");
-    if (const EffectSet kept = effects_kept_after_giving_up(board, origin.end_rules); kept.any())
-      add(any_of_effects(origin, kept) +
+    if (kept.any())
+      add(any_of_effects(group, kept) +
           ", so a job that is given up may keep it and pass; add it to the outcomes that need it");
   }
   return doubts;
 }
 
 // Such a doubt is about damage that no goal counts, so another variant without it does not excuse it.
-std::string doubt_about_effects(const Board& board, const Part& part) {
+std::string doubt_about_effects(const Board& board, const BoardHandler& part) {
   for (const BoardStep& step : part.steps) {
     if (const Sentence doubt = doubt_about_swallowed_error(board, part, step); !doubt.empty())
       return said(doubt);
@@ -207,18 +212,25 @@ void NoteCollector::add(const Variant& variant) {
       const Member& member = parts->members[at];
       const PartKind& kind = *board.parts[at].kind;
       add_params(board, at, kind.params(), member.value, "board." + member.name, kind.lacks);
-      const Node* const handler = member.value.find("handler");
-      if (const std::string doubt = doubt_about_effects(board, board.parts[at]);
-          handler != nullptr && !doubt.empty())
-        notes_.push_back({handler->place,
-                          "board." + member.name + ".handler",
-                          doubt + " (in variant " + in_quotes(variant.name) + ")",
-                          {}});
+      for (const BoardHandler& handler : board.handlers_of(board.parts[at])) {
+        const Node* const steps = value_at(member.value, handler.stated->path());
+        if (const std::string doubt = doubt_about_effects(board, handler); steps != nullptr && !doubt.empty())
+          notes_.push_back({steps->place,
+                            board.path_of(handler),
+                            doubt + " (in variant " + in_quotes(variant.name) + ")",
+                            {}});
+      }
+      for (const HandlerDoubt& each : doubts_about_handlers(board, board.parts[at])) {
+        if (const Node* const steps = value_at(member.value, each.path))
+          add_value(*steps, "board." + member.name + '.' + each.path, said(each.doubt));
+      }
+      add_unhandled_topics(board, board.parts[at], member);
     }
   }
   if (const Node* links = variant.document.find("links")) {
-    for (std::size_t at = 0; at < board.links.size() && at < links->items.size(); ++at) {
-      add_params(board, at, link_params(), links->items[at], "links." + std::to_string(at));
+    for (std::size_t at = 0; at < board.draft->links.size(); ++at) {
+      add_params(board, at, link_params(), links->items[board.draft->links[at].stated_at.value_or(at)],
+                 Board::path_of_link(*board.draft, at));
     }
   }
   if (const Node* faults = variant.document.find("faults")) {
@@ -230,6 +242,17 @@ void NoteCollector::add(const Variant& variant) {
   if (const Node* outcomes = variant.document.find("outcomes"))
     add_value(*outcomes, "outcomes", doubt_about_outcomes(board));
   add_goals(variant);
+}
+
+void NoteCollector::add_unhandled_topics(const Board& board, const Part& broker, const Member& stated) {
+  std::vector<std::string> dropped;
+  for (const RouteId route : broker.routes) {
+    if (board.routes[index(route)].takers.empty())
+      dropped.push_back('`' + board.routes[index(route)].topic + '`');
+  }
+  if (!dropped.empty())
+    add_value(stated.value, "board." + stated.name,
+              "drops the messages of " + listed(dropped) + ", which no handler takes");
 }
 
 void NoteCollector::add_params(const Board& board, std::size_t element, std::span<const ParamSpec> specs,

@@ -39,6 +39,7 @@ class NoteCollector {
   void add_value(const Node& node, const std::string& path, std::string why);
   void add_params(const Board& board, std::size_t element, std::span<const ParamSpec> specs,
                   const Node& object, const std::string& path, decltype(PartKind::lacks) lacks = nullptr);
+  void add_unhandled_topics(const Board& board, const Part& broker, const Member& stated);
   void add_goals(const Variant& variant);
 
   std::map<std::pair<Place, std::string>, std::string> values_;  // why each is pointless; empty: it is not

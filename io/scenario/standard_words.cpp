@@ -90,11 +90,20 @@ void spell_words(Node& document, Naming naming) {
   const Vocabularies& words = vocabularies();
   for_each_child(document, "board", [&](Node& part) {
     spell_object(part, words.part, naming);
-    for (const std::string_view list : {"handler", "on_giving_up"})
-      for_each_child(part, list, [&](Node& step) {
-        spell_string(step, words.step.at("step"), naming, NameScope::word);
-        spell_object(step, words.step, naming);
-      });
+    const auto spell_step = [&](Node& step) {
+      spell_string(step, words.step.at("step"), naming, NameScope::word);
+      spell_object(step, words.step, naming);
+    };
+    const auto spell_lists = [&](Node& owner) {
+      for (const std::string_view list : {"handler", "on_giving_up"}) for_each_child(owner, list, spell_step);
+    };
+    spell_lists(part);
+    for_each_child(part, "handlers", [&](Node& named) {
+      spell_string(named, words.part.at("handler"), naming, NameScope::word);
+      spell_object(named, words.part, naming);
+      if (named.kind == Node::Kind::array) std::ranges::for_each(named.items.own(), spell_step);
+      spell_lists(named);
+    });
   });
   for_each_child(document, "links", [&](Node& link) { spell_object(link, words.link, naming); });
   for (const std::string_view key : {"faults", "more_faults"})

@@ -11,11 +11,11 @@
 namespace ackboard {
 namespace {
 
-// The names of the effects that pass test(origin, place), each once.
+// The names of the effects that pass test(group, place), each once.
 template <class Test>
 std::vector<std::string_view> effects_where(const Board& board, const Test& test) {
   std::vector<std::string_view> names;
-  for (const Part& origin : board.parts) {
+  for (const JobGroup& origin : board.groups) {
     for (std::size_t at = 0; at < origin.effects.size(); ++at) {
       const std::string& name = origin.effects[at].name;
       if (origin.effects[at].is_status && name == kFirstStatus) continue;
@@ -28,10 +28,10 @@ std::vector<std::string_view> effects_where(const Board& board, const Test& test
 
 // A scheduler selects a job until it has its `unless`, so a run in which that effect never comes does not
 // settle.
-bool is_awaited_by_scan(const Variant& variant, const Part& origin, std::size_t effect) {
+bool is_awaited_by_scan(const Variant& variant, const JobGroup& origin, std::size_t effect) {
   const Board& board = variant.board;
   const auto awaits = [&](PartId id) {
-    return board.origin_of(board.parts[index(id)]) == origin.origin &&
+    return &board.groups[index(board.parts[index(id)].group)] == &origin &&
            board.params<SchedulerParams>(id).excluded == effect;
   };
   const auto must_settle = [](const Goal& goal) {
@@ -41,9 +41,9 @@ bool is_awaited_by_scan(const Variant& variant, const Part& origin, std::size_t 
          std::any_of(variant.goals.begin(), variant.goals.end(), must_settle);
 }
 
-bool notices_absence(const Goal& goal, const Board& board, const Part& origin, std::size_t effect) {
+bool notices_absence(const Goal& goal, const Board& board, const JobGroup& origin, const EndRules& rules,
+                     std::size_t effect) {
   const MeasureKind& measure = *goal.measure;
-  const EndRules& rules = origin.end_rules;
   if (goal.is_any() || (!measure.effect.empty() && measure.effect != origin.effects[effect].name))
     return false;
   if (measure.name.starts_with("effects")) return !goal.met_by(0);
@@ -69,9 +69,11 @@ bool notices_absence(const Goal& goal, const Board& board, const Part& origin, s
 }  // namespace
 
 std::vector<std::string_view> unchecked_effects(const Variant& variant) {
-  return effects_where(variant.board, [&variant](const Part& origin, std::size_t effect) {
+  return effects_where(variant.board, [&variant](const JobGroup& origin, std::size_t effect) {
     const auto notices = [&](const Goal& goal) {
-      return notices_absence(goal, variant.board, origin, effect);
+      return std::ranges::any_of(origin.end_rules, [&](const EndRules& rules) {
+        return notices_absence(goal, variant.board, origin, rules, effect);
+      });
     };
     return std::none_of(variant.goals.begin(), variant.goals.end(), notices) &&
            !is_awaited_by_scan(variant, origin, effect);
@@ -83,9 +85,12 @@ std::vector<std::string> doubts_about_blind_goals(const Variant& variant) {
   for (const Goal& goal : variant.goals) {
     const MeasureKind& measure = *goal.measure;
     if (measure.told_by != ToldBy::lost_write || measure.effect.empty() || goal.is_any()) continue;
-    const auto is_seen = [&](const Part& origin, std::size_t effect) {
+    const auto is_seen = [&](const JobGroup& origin, std::size_t effect) {
+      const auto can_be_missing = [effect](const EndRules& rules) {
+        return effects_that_can_be_missing(rules).test(effect);
+      };
       return origin.effects[effect].name == measure.effect &&
-             (effects_that_can_be_missing(origin.end_rules)[effect] ||
+             (std::ranges::any_of(origin.end_rules, can_be_missing) ||
               is_awaited_by_scan(variant, origin, effect));
     };
     if (!effects_where(variant.board, is_seen).empty()) continue;
@@ -98,14 +103,17 @@ std::vector<std::string> doubts_about_blind_goals(const Variant& variant) {
 
 std::vector<std::string_view> unconstrained_effects(const Board& board) {
   if (!board.outcomes.empty()) return {};
-  return effects_where(board, [](const Part& origin, std::size_t effect) {
-    const std::vector<EndRules::Exclusion>& all = origin.end_rules.exclusions;
+  return effects_where(board, [](const JobGroup& origin, std::size_t effect) {
+    const EndRules& rules = origin.end_rules.front();
+    const std::vector<EndRules::Exclusion>& all = rules.exclusions;
     // Handlers that compete for a status each have their own effects, and only outcomes keep those apart.
-    const std::vector<StatusRules::Transition>& transitions = origin.end_rules.statuses.transitions;
+    const std::vector<StatusRules::Transition>& transitions = rules.statuses.transitions;
     const auto is_rival = [&](const StatusRules::Transition& each) {
-      return each.status != effect && each.queue != origin.effects[effect].queue;
+      return each.status != effect && each.subscriber != origin.effects[effect].subscriber;
     };
-    if (origin.effects[effect].is_status && std::any_of(transitions.begin(), transitions.end(), is_rival))
+    // The end of a case says which status is right.
+    if (!rules.is_walked && origin.effects[effect].is_status &&
+        std::any_of(transitions.begin(), transitions.end(), is_rival))
       return true;
     return !origin.effects[effect].is_required &&
            std::none_of(all.begin(), all.end(),

@@ -10,6 +10,7 @@
 #include "io/document/error_limit.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
+#include "io/scenario/stated_links.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
@@ -135,8 +136,10 @@ std::size_t elements_of(const Node& file, const Node& variant) {
     return node_at(variant.find(name) != nullptr ? variant : file, name).items;
   };
   const auto replicas_at = [&](const Node& link, std::string_view end) {
-    const auto found = replicas.find(text_at(link, end));
-    return found == replicas.end() ? 1 : found->second;
+    std::size_t parts = 0;
+    for (const std::string& name : ends_of_link(link, end))
+      parts += replicas.contains(name) ? replicas.at(name) : 1;
+    return parts;
   };
   std::size_t count = list_of("faults").size();
   for (const auto& part : replicas) count += part.second;

@@ -5,6 +5,7 @@
 
 #include "io/document/node_edit.hpp"
 #include "io/scenario/preset_calls.hpp"
+#include "io/scenario/stated_links.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {
@@ -33,10 +34,9 @@ bool marks_job(const HandlerStep& step) {
 
 // The first linked store whose kind has this property. Empty if there is none.
 std::string linked_store(const WorkerSteps& worker, bool PartKind::*property) {
-  for (const Node& link : node_at(worker.document, "links").items) {
-    const PartKind* kind = kind_of_part(worker.document, text_at(link, "to"));
-    if (text_at(link, "from") == worker.name && kind != nullptr && kind->*property)
-      return text_at(link, "to");
+  for (const StatedLink& link : stated_links(worker.document)) {
+    const PartKind* kind = kind_of_part(worker.document, link.to);
+    if (link.from == worker.place.worker && kind != nullptr && kind->*property) return link.to;
   }
   return {};
 }
@@ -48,7 +48,8 @@ bool goes_to_cache(const WorkerSteps& worker, const HandlerStep& step) {
 
 bool has_unique_index(const WorkerSteps& worker) {
   const std::string database = linked_store(worker, &PartKind::is_transactional);
-  const Node& keeper = node_at(node_at(worker.document, "board"), database.empty() ? worker.name : database);
+  const Node& keeper =
+      node_at(node_at(worker.document, "board"), database.empty() ? worker.place.worker : database);
   const Node& unique = node_at(keeper, "unique_record");
   return unique.kind != Node::Kind::boolean || unique.boolean;
 }
@@ -83,7 +84,7 @@ bool is_atomic_check(const WorkerSteps& worker) {
 bool is_named_by_fault(const WorkerSteps& worker, const HandlerStep& step) {
   const SharedList<Node>& faults = node_at(worker.document, "faults").items;
   return std::any_of(faults.begin(), faults.end(), [&](const Node& fault) {
-    const Member* named = step_of_fault(worker.document, fault, worker.name);
+    const Member* named = step_of_fault(worker, fault);
     return named != nullptr && named->value.text == step.kind->name;
   });
 }
@@ -126,11 +127,18 @@ std::vector<HandlerStep> with_record_in_transaction(std::vector<HandlerStep> ste
 
 }  // namespace
 
+const Member* step_of_fault(const WorkerSteps& worker, const Node& fault) {
+  const std::string handler = text_at(fault, "handler");
+  if (!handler.empty() && handler != worker.place.name) return nullptr;
+  return step_of_fault(worker.document, fault, worker.place.worker);
+}
+
 SwitchState id_check_state(const WorkerSteps& worker) {
   const auto has = [&worker](auto test) {
     return std::any_of(worker.steps.begin(), worker.steps.end(), test);
   };
-  if (worker.steps.empty()) return SwitchState::absent;
+  const bool has_work = has([](const HandlerStep& step) { return has_effect(step.kind->role); });
+  if (worker.steps.empty() || (!worker.place.name.empty() && !has_work)) return SwitchState::absent;
   if (has(with_role(StepRole::records)) || has(is_claim_of_job))
     return is_atomic_check(worker) ? SwitchState::on : SwitchState::not_atomic;
   // A stored offset recognizes a redelivery, but not a job that was published twice.

@@ -6,6 +6,7 @@
 #include "io/document/node_edit.hpp"
 #include "io/edit/text_edit.hpp"
 #include "io/scenario/preset_calls.hpp"
+#include "io/scenario/stated_links.hpp"
 #include "io/switches/id_check.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
@@ -14,23 +15,23 @@
 namespace ackboard {
 namespace {
 
-// A provider runs a handler only if a broker delivers to it.
+// A provider runs a handler only if a broker or a producer delivers to it.
 bool runs_handler(const Node& document, const std::string& part) {
   const PartKind* kind = kind_of_part(document, part);
   if (kind == nullptr || kind->role != Role::consumer) return false;
-  const SharedList<Node>& links = node_at(document, "links").items;
-  return !kind->can_be_called || std::any_of(links.begin(), links.end(), [&](const Node& link) {
-    const PartKind* from = kind_of_part(document, text_at(link, "from"));
-    return text_at(link, "to") == part && from != nullptr && from->role == Role::broker;
+  return !kind->can_be_called || std::ranges::any_of(stated_links(document), [&](const StatedLink& link) {
+    const PartKind* from = kind_of_part(document, link.from);
+    return link.to == part && from != nullptr &&
+           (from->role == Role::broker || from->role == Role::publisher);
   });
 }
 
-std::vector<WorkerSteps> switched_workers(const Node& document, std::string_view only) {
+std::vector<WorkerSteps> switched_handlers(const Node& document, std::string_view only) {
   std::vector<WorkerSteps> workers;
   for (const Member& part : node_at(document, "board").members) {
-    if ((only.empty() || part.name == only) && runs_handler(document, part.name))
-      workers.push_back(
-          {document, part.name, running_handler(document, part.name).value_or(Handler{}).steps});
+    if ((!only.empty() && part.name != only) || !runs_handler(document, part.name)) continue;
+    for (const HandlerPlace& place : handler_places(document, part.name))
+      workers.push_back({document, place, running_steps(document, place)});
   }
   return workers;
 }
@@ -68,9 +69,16 @@ std::vector<HandlerStep> switched_steps(const WorkerSteps& worker, Switch which,
 
 // Both positions of a switch should meet the same faults. A fault selects its step by kind, so it stays
 // behind, and is reported as never triggered, if the next step is not the first of its kind.
-void move_fault_to_kept_step(Node& fault, const WorkerSteps& worker, const std::vector<HandlerStep>& kept) {
-  const Member* named = step_of_fault(worker.document, fault, worker.name);
+void move_fault_to_kept_step(Node& fault, const WorkerSteps& worker, const Node& result) {
+  const Member* named = step_of_fault(worker, fault);
   if (named == nullptr) return;
+  // A fault without a `handler` stays at a step that another handler of the worker still has.
+  for (const WorkerSteps& other : switched_handlers(result, worker.place.worker)) {
+    if (step_of_fault(other, fault) != nullptr &&
+        std::ranges::contains(other.steps, find_step_kind(named->value.text), &HandlerStep::kind))
+      return;
+  }
+  const std::vector<HandlerStep> kept = running_steps(result, worker.place);
   const auto first_of = [](const std::vector<HandlerStep>& steps, const StepKind* kind) {
     return std::find_if(steps.begin(), steps.end(),
                         [kind](const HandlerStep& step) { return step.kind == kind; });
@@ -107,8 +115,9 @@ Node reverted(Node now, const Node& before, const Node& after) {
 bool have_same_handlers(const Node& one, const Node& other) {
   const SharedList<Member>& parts = node_at(one, "board").members;
   return std::all_of(parts.begin(), parts.end(), [&other](const Member& part) {
-    return is_same_value(node_at(part.value, "handler"),
-                         node_at(node_at(node_at(other, "board"), part.name), "handler"));
+    const Node& same = node_at(node_at(other, "board"), part.name);
+    return is_same_value(node_at(part.value, "handler"), node_at(same, "handler")) &&
+           is_same_value(node_at(part.value, "handlers"), node_at(same, "handlers"));
   });
 }
 
@@ -116,20 +125,25 @@ bool have_same_handlers(const Node& one, const Node& other) {
 
 SwitchState switch_state(const Node& document, Switch which, std::string_view worker) {
   SwitchState state = SwitchState::absent;
-  for (const WorkerSteps& each : switched_workers(document, worker))
+  for (const WorkerSteps& each : switched_handlers(document, worker))
     state = combined_state(state, state_of_worker(each, which));
   return state;
 }
 
 std::vector<std::string> why_no_switch(const Node& document, Switch which, std::string_view worker) {
-  const std::vector<WorkerSteps> workers = switched_workers(document, worker);
-  if (workers.empty()) return {say("The board has no worker.")};
+  const std::vector<WorkerSteps> handlers = switched_handlers(document, worker);
+  if (handlers.empty()) return {say("The board has no worker.")};
   std::vector<std::string> reasons;
-  for (const WorkerSteps& each : workers) {
-    if (state_of_worker(each, which) != SwitchState::absent) continue;
-    const std::string name = in_quotes(each.name);
+  std::string_view previous;
+  for (const WorkerSteps& each : handlers) {
+    if (std::exchange(previous, each.place.worker) == each.place.worker ||
+        switch_state(document, which, each.place.worker) != SwitchState::absent)
+      continue;
+    const std::string name = in_quotes(each.place.worker);
     if (each.steps.empty()) {
       reasons.push_back(say("{1} has no valid handler yet.", {name}));
+    } else if (which == Switch::id_check) {
+      reasons.push_back(say("{1} has no handler with an effect, a status or a call.", {name}));
     } else {
       reasons.push_back(say("{1} makes no call that could send a key.", {name}));
     }
@@ -152,12 +166,15 @@ Node switched(Node document, Switch which, bool on, std::string_view worker) {
   if (!must_move(switch_state(document, which, worker), on)) return document;
   move_settings_to_preset_calls(document);
   Node result = document;
-  for (const WorkerSteps& each : switched_workers(document, worker)) {
+  std::vector<WorkerSteps> moved;
+  for (const WorkerSteps& each : switched_handlers(document, worker)) {
     if (!must_move(state_of_worker(each, which), on)) continue;
-    const std::vector<HandlerStep> steps = switched_steps(each, which, on);
-    set_member(object_at(object_at(result, "board"), each.name), "handler",
-               written_handler(document, each.name, steps));
-    for (Node& fault : items_at(result, "faults")) move_fault_to_kept_step(fault, each, steps);
+    write_steps(result, each.place,
+                written_handler(result, each.place.worker, switched_steps(each, which, on)));
+    moved.push_back(each);
+  }
+  for (const WorkerSteps& each : moved) {
+    for (Node& fault : items_at(result, "faults")) move_fault_to_kept_step(fault, each, result);
   }
   return result;
 }

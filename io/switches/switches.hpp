@@ -16,7 +16,7 @@ namespace ackboard {
 enum class SwitchState : std::uint8_t {
   absent,  // see why_no_switch()
   off,
-  partial,  // only some workers have the check, one only stores offsets, or not every call has a key that is
+  partial,  // only some handlers have the check, one only stores offsets, or not every call has a key that is
             // the same in each retry
   not_atomic,  // the check is on, but its key and the handler's writes do not commit together and exclusively
   on,

@@ -213,9 +213,9 @@ std::vector<std::string_view> goal_operators() {
 }
 
 std::string label_text(const MeasureKind& measure) {
-  if (measure.effect.empty()) return say(measure.label);
+  if (measure.effect.empty() && measure.producer.empty()) return say(measure.label);
   const std::string_view all = find_measure_kind(measure.name.substr(0, measure.name.find(' ')))->label;
-  return say("{1} of {2}", {say(all), measure.effect});
+  return say("{1} of {2}", {say(all), measure.effect.empty() ? measure.producer : measure.effect});
 }
 
 std::string goal_phrase(const Goal& goal) {

@@ -6,6 +6,7 @@
 #include "io/document/error_limit.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
+#include "io/values/named_handlers.hpp"
 #include "io/values/value_parts.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/end_rules.hpp"
@@ -44,6 +45,7 @@ bool may_be_skipped(const StepKind& kind) {
   return has_effect(kind.role) || kind.role == StepRole::publishes;
 }
 bool calls(const StepKind& kind) { return kind.role == StepRole::calls; }
+bool publishes(const StepKind& kind) { return kind.role == StepRole::publishes; }
 bool takes_key(const StepKind& kind) { return has_key(kind.role); }
 bool awaits_response(const StepKind& kind) { return asks_service(kind.role); }
 bool looks_at_record(const StepKind& kind) {
@@ -100,10 +102,23 @@ void read_guard(const ParamSpec&, const Spot& spot, HandlerStep& step) {
   for (std::size_t at = 0; at < spot.node.items.size(); ++at) add(spot.at(at));
 }
 
-std::string guard_text(const HandlerStep& step) {
-  std::string text;
-  for (const std::string& name : step.from) text += (text.empty() ? "" : ", ") + in_quotes(name);
-  return step.from.size() > 1 ? '[' + text + ']' : text;
+template <std::vector<std::string> HandlerStep::*Field>
+void read_conditions(const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
+  const auto add = [&](const Spot& each) {
+    HandlerStep named;
+    read_effect_name<&HandlerStep::name>(spec, each, named);
+    if (!named.name.empty()) (step.*Field).push_back(named.name);
+  };
+  if (spot.node.kind != Node::Kind::array) return add(spot);
+  if (spot.node.items.empty() || spot.node.items.size() > kMostConditions)
+    return spot.complain_expected("a condition, or a list of 1 to 7 conditions");
+  for (std::size_t at = 0; at < spot.node.items.size(); ++at) add(spot.at(at));
+}
+
+template <std::vector<std::string> HandlerStep::*Field>
+std::string list_text(const HandlerStep& step) {
+  const std::vector<std::string>& names = step.*Field;
+  return names.empty() ? "" : names.size() == 1 ? in_quotes(names.front()) : names_text(names);
 }
 
 constexpr std::string_view kWaysToDo[] = {"add", "set", "add_to_read"};
@@ -135,7 +150,7 @@ const StepMember kStepMembers[] = {
       .type = ParamType::name,
       .meaning = "The name of the effect. Steps with the same name apply the same effect, so the second is a "
                  "duplicate.",
-      .unset = "the part's own effect, such as `charge`"},
+      .unset = "the part's own effect, such as `charge`; for an `effect` in `handlers`, the handler's name"},
      has_effect_name,
      kOnlyEffects,
      read_effect_name<&HandlerStep::name>,
@@ -151,7 +166,7 @@ const StepMember kStepMembers[] = {
      writes_status,
      "Only a status step has a guard",
      read_guard,
-     guard_text},
+     list_text<&HandlerStep::from>},
     {{.name = "becomes",
       .type = ParamType::name,
       .meaning = "The status that the step writes. Conditions and outcomes can name it like an effect.",
@@ -188,7 +203,8 @@ const StepMember kStepMembers[] = {
      }},
     {{.name = "to",
       .type = ParamType::part,
-      .meaning = "The database, cache, service, provider or broker that the step uses.",
+      .meaning = "The database, cache, service, provider or broker that the step uses. A `publish` to a "
+                 "broker that only the relay is linked to goes through the outbox.",
       .unset = "the only suitable linked part"},
      is_any,
      {},
@@ -210,7 +226,7 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return word_text<&HandlerStep::key>(key_names(), step); }},
     {{.name = "subscriber",
       .type = ParamType::boolean,
-      .meaning = "If true, the deduplication key includes the queue. If false, two services that share a "
+      .meaning = "If true, the deduplication key includes the handler. If false, two handlers that share a "
                  "table mistake each other's keys for their own.",
       .unset = "true"},
      looks_at_record,
@@ -311,22 +327,42 @@ const StepMember kStepMembers[] = {
      name_text<&HandlerStep::undoes>},
     {{.name = "if",
       .type = ParamType::name,
-      .meaning = "Runs the step only if this is true: the name of an effect that stands, `redelivered`, "
-                 "`enough`, or `newer` (no `only_if` write of this attempt was skipped). Looking up an "
-                 "effect is a request of its own.",
-      .unset = "none"},
+      .meaning = "Runs the step only if this is true: the name of an effect that stands, the job's case, "
+                 "`redelivered`, `enough`, or `newer` (no `only_if` write of this attempt was skipped). All "
+                 "members of a list must be true. Looking up an effect is a request of its own.",
+      .unset = "none",
+      .may_be_list = true},
      may_be_skipped,
      kOnlySkipped,
-     read_effect_name<&HandlerStep::if_true>,
-     name_text<&HandlerStep::if_true>},
+     read_conditions<&HandlerStep::if_true>,
+     list_text<&HandlerStep::if_true>},
     {{.name = "unless",
       .type = ParamType::name,
-      .meaning = "Skips the step if this is true. It takes the same values as `if`.",
-      .unset = "none"},
+      .meaning =
+          "Skips the step if this, or any member of a list, is true. It takes the same values as `if`.",
+      .unset = "none",
+      .may_be_list = true},
      may_be_skipped,
      kOnlySkipped,
-     read_effect_name<&HandlerStep::unless>,
-     name_text<&HandlerStep::unless>},
+     read_conditions<&HandlerStep::unless>,
+     list_text<&HandlerStep::unless>},
+    {{.name = "topic", .type = ParamType::topic, .meaning = "The topic of the message.", .unset = "none"},
+     publishes,
+     "Only a publish has a topic",
+     [](const ParamSpec&, const Spot& spot, HandlerStep& step) {
+       step.topic = read_topic(spot).value_or("");
+     },
+     name_text<&HandlerStep::topic>},
+    {{.name = "delay",
+      .type = ParamType::duration,
+      .least = Duration::zero(),
+      .most = kLongestDuration,
+      .meaning = "How long the broker holds the stored message before it joins the end of its queue.",
+      .unset = "the broker's `delay`"},
+     publishes,
+     "Only a publish has a delay",
+     read_number<Duration, &HandlerStep::delay>,
+     [](const HandlerStep& step) { return step.delay ? in_quotes(exact_text(*step.delay)) : ""; }},
     {{.name = "lock",
       .type = ParamType::boolean,
       .meaning = "If true, the read waits for other holders of the row, and keeps it until its transaction "

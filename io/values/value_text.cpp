@@ -8,6 +8,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
+#include "io/values/named_handlers.hpp"
 #include "io/values/value_parts.hpp"
 
 namespace ackboard {
@@ -81,6 +82,8 @@ struct Writer {
   std::string operator()(std::string_view value) const { return std::string(value); }
   std::string operator()(const Arrivals& value) const { return arrivals_text(value); }
   std::string operator()(const Handler& value) const { return handler_text(value); }
+  std::string operator()(const std::vector<std::string>& value) const { return names_text(value); }
+  std::string operator()(const std::vector<NamedHandler>& value) const { return named_handlers_text(value); }
   std::string operator()(const SharedList<Duration>& value) const {
     return value.empty() && !may_be_empty(spec) ? std::string() : durations_text(value);
   }
@@ -106,6 +109,12 @@ std::string base_form(const ParamSpec& spec) {
       return say(R"(a list of steps, such as [{"step": "call", "undoes": "charge"}])");
     case ParamType::integer:
       return say("a whole number, such as 100 or -19");
+    case ParamType::topic:
+      return topic_form();
+    case ParamType::cases:
+      return cases_form();
+    case ParamType::handlers:
+      return handlers_form();
     case ParamType::part:
       return say("the name of a part of the board");
     case ParamType::name:
@@ -139,6 +148,12 @@ std::optional<Value> read_value(const ParamSpec& spec, const Spot& spot) {
       return spot.node.items.empty() ? Handler{} : as_value(read_handler(spot));
     case ParamType::integer:
       return read_integer(spec, spot);
+    case ParamType::topic:
+      return as_value(read_topic(spot));
+    case ParamType::cases:
+      return as_value(read_cases(spot));
+    case ParamType::handlers:
+      return as_value(read_named_handlers(spot));
     case ParamType::part:
     case ParamType::link:
     case ParamType::name:

@@ -83,8 +83,11 @@ Json json_of(const HandlerStep& step) {
   if (step.adds_to_read) stated["does"] = "add_to_read";
   if (step.locks) stated["lock"] = true;
   if (!step.undoes.empty()) stated["undoes"] = step.undoes;
-  if (!step.if_true.empty()) stated["if"] = step.if_true;
-  if (!step.unless.empty()) stated["unless"] = step.unless;
+  const auto add_conditions = [&](const char* name, const std::vector<std::string>& words) {
+    if (!words.empty()) stated[name] = words.size() == 1 ? Json(words.front()) : Json(words);
+  };
+  add_conditions("if", step.if_true);
+  add_conditions("unless", step.unless);
   if (step.is_shared) stated["subscriber"] = false;
   add("key", step.key, key_names());
   add("on_409", step.on_409, after_answer_names());

@@ -42,13 +42,15 @@ std::vector<CardPhrase> name_phrases(const Board& board) {
   for (const Part& part : board.parts) {
     if (part.role == Role::publisher && part.jobs == board.jobs)
       add({'`' + part.name + '`', say("the client")});
-    const std::span<const BoardStep> steps = part.handler();
+    if (part.handlers == 0) continue;
+    const BoardHandler& handler = board.handlers_of(part).front();  // a level's worker has only one
+    const std::span<const BoardStep> steps = handler.handler();
     for (const BoardStep& step : steps) {
       if (step.role == StepRole::records && step.key == KeyOf::message_id)
         add({say("recorded the key"), say("recorded the message ID")});
       const auto is_alike = [&step](const BoardStep& each) { return each.kind == step.kind; };
       if (has_effect(step.role) && !step.undoes && std::count_if(steps.begin(), steps.end(), is_alike) == 1)
-        add({say("step `{1}`", {board.effects_of(part)[step.effect].name}),
+        add({say("step `{1}`", {board.effects_of(handler)[step.effect].name}),
              say("step `{1}`", {step.kind->name})});
     }
   }

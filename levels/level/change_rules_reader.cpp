@@ -46,6 +46,9 @@ std::vector<std::string_view> members_for(ParamType type) {
     case ParamType::part:
     case ParamType::link:
     case ParamType::name:
+    case ParamType::topic:
+    case ParamType::cases:
+    case ParamType::handlers:
       break;
   }
   return {};
@@ -85,7 +88,7 @@ class PathReader {
       complain(member, "parameter", path.substr(last + 1), param_names(*kind));
       return false;
     }
-    if (!members_for(rule.spec->type).empty()) return true;
+    if (!members_for(rule.spec->type).empty() && rule.spec->name != "delay") return true;
     rules_.complain_name(member, "A level cannot let this be changed.");
     return false;
   }
@@ -194,6 +197,16 @@ void read_bounds_of_rule(const Node& document, const Spot& spot, ChangeRule& rul
   rule.one_of = range_stops(rule, used_values(document, rule));
 }
 
+// Whether the rule offers a step that would make the board one of services, which a level cannot be.
+bool offers_topic_or_delay(const ChangeRule& rule) {
+  const auto states_one = [](const HandlerStep& step) { return !step.topic.empty() || step.delay; };
+  return std::ranges::any_of(rule.steps, states_one) ||
+         std::ranges::any_of(rule.one_of, [&](const Value& value) {
+           const auto* const handler = std::get_if<Handler>(&value);
+           return handler != nullptr && std::ranges::any_of(handler->steps, states_one);
+         });
+}
+
 void read_choices(const Node& document, const Spot& spot, ChangeRule& rule, std::vector<Problem>& advice) {
   const std::optional<Spot> one_of = spot.find(kOneOf), steps = spot.find(kSteps);
   const bool is_handler = rule.spec->type == ParamType::handler;
@@ -224,6 +237,8 @@ std::vector<ChangeRule> read_change_rules(const Spot& document, const Spot& rule
     if (!spot.expect(Node::Kind::object, "an object such as {\"one_of\": [1, 2, 5]}")) continue;
     spot.refuse_others(members_for(rule.spec->type));
     read_choices(document.node, spot, rule, advice);
+    if (offers_topic_or_delay(rule))
+      spot.complain("A level cannot offer a step with \"topic\" or \"delay\".");
     all.push_back(std::move(rule));
   }
   if (rules.node.members.empty())

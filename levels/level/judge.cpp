@@ -201,24 +201,26 @@ std::size_t Stars::count() const {
   return static_cast<std::size_t>(std::count(won.begin(), won.end(), true));
 }
 
-std::size_t handler_steps(const Part& part) {
-  const std::span<const BoardStep> steps = part.handler();
-  return static_cast<std::size_t>(std::count_if(
-      steps.begin(), steps.end(), [](const BoardStep& step) { return step.role != StepRole::tests; }));
+std::size_t handler_steps(const Board& board, const Part& part) {
+  const auto is_counted = [](const BoardStep& step) { return step.role != StepRole::tests; };
+  std::size_t steps = 0;
+  for (const BoardHandler& handler : board.handlers_of(part))
+    steps += static_cast<std::size_t>(std::ranges::count_if(handler.handler(), is_counted));
+  return steps;
 }
 
 std::size_t handler_steps(const Board& board) {
   std::size_t steps = 0;
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
     if (board.parts[at].first_replica == at)
-      steps += handler_steps(board.parts[at]);  // replicas share theirs
+      steps += handler_steps(board, board.parts[at]);  // replicas share theirs
   }
   return steps;
 }
 
 std::size_t fixed_steps(const Level& level) {
   const Board& board = level.untouched.board;
-  return handler_steps(board) - handler_steps(board.parts[index(worker_of(board))]);
+  return handler_steps(board) - handler_steps(board, board.parts[index(worker_of(board))]);
 }
 
 GoalResult judged(const Goal& goal, const RunReport& report) {

@@ -75,7 +75,7 @@ bool is_at_par(const Level& level, const Board& board, const RunReport& report);
 GoalResult judged(const Goal& goal, const RunReport& report);
 std::size_t handler_steps(const Board& board);
 // Conditions and the steps of `on_giving_up` do not count.
-std::size_t handler_steps(const Part& part);
+std::size_t handler_steps(const Board& board, const Part& part);
 // How many steps belong to handlers that the player cannot change. The counts that a player reads omit them.
 std::size_t fixed_steps(const Level& level);
 

@@ -41,6 +41,17 @@ std::expected<Level, std::vector<Problem>> read_level(std::string_view text) {
     return std::unexpected(std::vector<Problem>{
         {{}, "", in_quotes(kLevelMember) + " is missing: this is a scenario, not a level.", ""}});
   }
+  if (std::ranges::any_of(scenario.variants,
+                          [](const Variant& variant) { return variant.board.has_services; })) {
+    return std::unexpected(
+        std::vector<Problem>{{{},
+                              "board",
+                              "A level cannot have topics, named handlers, cases, delays, requests, a cycle "
+                              "or a worker on several queues. "
+                              "Remove " +
+                                  in_quotes(kLevelMember) + " to open this board as a scenario.",
+                              ""}});
+  }
   if (lesson.is_first_format) {
     for (Variant& variant : scenario.variants)
       std::erase_if(variant.goals, [](const Goal& goal) { return goal.is_implied; });

@@ -89,11 +89,7 @@ struct KnownBreak {
   std::optional<std::uint8_t> step_kind;
 };
 
-const std::vector<BoardStep>& steps_of(const Board& board) {
-  const auto handler = std::find_if(board.parts.begin(), board.parts.end(),
-                                    [](const Part& part) { return !part.steps.empty(); });
-  return handler->steps;
-}
+const std::vector<BoardStep>& steps_of(const Board& board) { return board.handlers.front().steps; }
 
 KnownBreak known_break(const Board& board, const Injection& fault) {
   const FaultPoint& point = fault.point;

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "explain/board_words.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
@@ -82,7 +83,8 @@ class PictureWriter {
     std::string svg = "<svg viewBox=\"0 0 " + short_number(width) + " " + short_number(height) +
                       "\" role=\"img\" aria-label=\"" + html_text(description()) + "\">";
     for (std::size_t at = 0; at < layout.routes.size(); ++at)
-      svg += link_markup(layout.routes[at], rows_.drafted().labels[at]);
+      svg += link_markup(layout.routes[at], rows_.drafted().labels[at],
+                         rows_.drafted().graph.arrows[at].is_two_way);
     for (const PartId part : rows_.drafted().parts) svg += card_markup(part);
     svg += "<rect class=\"lane\" x=\"" + short_number(x_of(of_.followed) - 13) +
            "\" y=\"33\" width=\"26\" height=\"" + short_number(panel_top() - 33) + "\"/>";
@@ -230,7 +232,8 @@ class PictureWriter {
     const bool is_asking = trip.kind == Crossing::request || trip.kind == Crossing::answer;
     if (is_asking && trip.job != of_.followed) return;
     const LinkRoute& route = rows_.route_of(trip.link);
-    const LayoutPoint start = route.at(is_answer ? 1 : 0), end = route.at(is_answer ? 0 : 1),
+    const bool goes_back = is_answer != rows_.drafted().is_reversed_link[index(trip.link)];
+    const LayoutPoint start = route.at(goes_back ? 1 : 0), end = route.at(goes_back ? 0 : 1),
                       middle = route.at(0.5F);
     const bool goes_up = end.y < start.y;
     const double from = u(trip.from), to = std::min(u(trip.to), clock_.length()), inside = goes_up ? -11 : 11;
@@ -246,7 +249,7 @@ class PictureWriter {
     } else {
       for (int at = 0; at <= kWayPoints; ++at) {
         const float share = static_cast<float>(at) / kWayPoints * (trip.is_lost ? 0.5F : 1.0F);
-        const LayoutPoint point = route.at(is_answer ? 1 - share : share);
+        const LayoutPoint point = route.at(goes_back ? 1 - share : share);
         flight.way.push_back({point.x - static_cast<float>(x_of(trip.job)), point.y});
       }
       if (trip.is_lost) flight.x1 = flight.way.back().x;
@@ -264,11 +267,13 @@ class PictureWriter {
     sprites_.add(kUnder, "lost", sign_at("ls", x), {from, clock_.length(), y, y});
     if (trip.job != of_.followed) return;
     const bool is_right = x > 190;
-    sprites_.add(kUnder, is_right ? "alarm end" : "alarm",
-                 text_at(is_right ? x - 15 : x + 15, 4, "",
-                         std::string(crossing_names()[static_cast<std::size_t>(trip.kind)]) +
-                             (trip.is_ignored ? " ignored" : " lost")),
-                 {from, std::min(from + 2.6, clock_.length()), y, y});
+    sprites_.add(
+        kUnder, is_right ? "alarm end" : "alarm",
+        text_at(
+            is_right ? x - 15 : x + 15, 4, "",
+            std::string(crossing_names()[index(stated_crossing(board_.links[index(trip.link)], trip.kind))]) +
+                (trip.is_ignored ? " ignored" : " lost")),
+        {from, std::min(from + 2.6, clock_.length()), y, y});
   }
 
   void add_outage(const Outage& outage) {
@@ -295,10 +300,13 @@ class PictureWriter {
   }
 
   // A link meets its card at a right angle, so the arrowhead points straight up or down.
-  static std::string link_markup(const LinkRoute& route, const std::string& label) {
-    const LayoutPoint tip = route.points.back();
-    const std::string head = "<path class=\"head\" d=\"M" + short_number(tip.x) + " " + short_number(tip.y) +
-                             (tip.y > route.points.front().y ? "l4-7h-8z" : "l4 7h-8z") + "\"/>";
+  static std::string link_markup(const LinkRoute& route, const std::string& label, bool is_two_way) {
+    const auto head_at = [](LayoutPoint tip, LayoutPoint tail) {
+      return "<path class=\"head\" d=\"M" + short_number(tip.x) + " " + short_number(tip.y) +
+             (tip.y > tail.y ? "l4-7h-8z" : "l4 7h-8z") + "\"/>";
+    };
+    std::string head = head_at(route.points.back(), route.points.front());
+    if (is_two_way) head += head_at(route.points.front(), route.points.back());
     const bool is_left = passes_a_card(route);
     return "<g class=\"wire\">" + path_of(route) + head + "</g>" +
            text_at(is_left ? route.label.to.x + 4 : route.label.from.x - 4, route.label.center().y + 4,
@@ -310,6 +318,9 @@ class PictureWriter {
     std::string svg = "<rect class=\"box\" x=\".5\" y=\"" + short_number(card.from.y + 0.5) +
                       "\" width=\"327\" height=\"" + short_number(card.to.y - card.from.y - 1) +
                       "\" rx=\"9\"/>" + title_markup(part, card.from.y + 22);
+    double line = card.from.y + 22;
+    for (const std::string& name : handler_names(board_, board_.parts[index(part)]))
+      svg += text_at(12, line += kHandlerLine, "small", clipped(name, 48));
     for (const auto& [key, y] : rows_.rows()) {
       if (key.part == board_.parts[index(part)].drafted) svg += row_markup(key, y);
     }
@@ -319,12 +330,12 @@ class PictureWriter {
   [[nodiscard]] std::string title_markup(PartId id, double y) const {
     const Part& part = board_.parts[index(id)];
     PartTitle title = title_of(board_, id);
-    const auto replicas = std::count_if(board_.parts.begin(), board_.parts.end(),
-                                        [&](const Part& each) { return PartId{each.first_replica} == id; });
+    const std::size_t replicas = replica_count(board_, part);
     if (replicas > 1) title.size = std::to_string(replicas) + " × " + title.size;
     if (part.role == Role::scheduler)
       title.size += "every " + exact_text(board_.params<SchedulerParams>(id).every);
-    if (part.role == Role::publisher) title.size = plural(part.jobs, job_noun(board_));
+    if (part.role == Role::publisher)
+      title.size = part.follows == kNoPart ? plural(part.jobs, job_noun(board_)) : "later messages";
     if (part.role == Role::broker && part.queue_kind->is_sender) title.size = {};  // it is not our machine
     const std::string name = clipped(title.name, 22);
     const bool fits = name.size() * 8 + title.kind.size() * 6 + title.size.size() * 6 < 290;
@@ -336,12 +347,17 @@ class PictureWriter {
   }
 
   [[nodiscard]] bool has_claims(const std::string& store) const {
-    return std::any_of(board_.parts.begin(), board_.parts.end(), [&](const Part& part) {
-      return std::any_of(part.steps.begin(), part.steps.end(), [&](const BoardStep& step) {
-        return step.role == StepRole::custom &&
-               board_.parts[index(board_.key_spaces[step.key_space].keeper)].drafted == store;
-      });
+    return std::ranges::any_of(board_.all_steps(), [&](const BoardStep& step) {
+      return step.role == StepRole::custom &&
+             board_.parts[index(board_.key_spaces[step.key_space].keeper)].drafted == store;
     });
+  }
+
+  // The effects of the first job that has a stay in that row. Each group of jobs numbers its own.
+  [[nodiscard]] const std::vector<Effect>& effects_in_row(const RowKey& key) const {
+    const auto stay = std::ranges::find(of_.stays, key,
+                                        [this](const Stay& each) { return BoardRows::key_of(board_, each); });
+    return board_.effects_of(stay == of_.stays.end() || !board_.has_services ? of_.followed : stay->job);
   }
 
   [[nodiscard]] std::string row_label(const RowKey& key) const {
@@ -349,7 +365,11 @@ class PictureWriter {
       case Shelf::told_failed:
         return "failed";
       case Shelf::queue: {
-        const std::string& name = board_.queues[key.which].name;
+        if (key.which >= board_.queues.size()) return "queue";  // of another variant
+        const BrokerQueue& queue = board_.queues[key.which];
+        const bool has_own_topic =
+            !queue.topic.empty() && std::ranges::count(board_.queues, queue.topic, &BrokerQueue::topic) == 1;
+        const std::string& name = has_own_topic ? queue.topic : queue.name;
         return name.empty() ? "queue" : clipped(name, 8);
       }
       case Shelf::declined:
@@ -365,7 +385,7 @@ class PictureWriter {
       case Shelf::record:
         return has_claims(key.part) ? "claim" : "keys";
       case Shelf::effect: {
-        const Effect& effect = board_.effects_of(of_.followed)[key.which];
+        const Effect& effect = effects_in_row(key)[key.which];
         return effect.is_charge() ? "charges" : clipped(effect.name, 8);
       }
     }
@@ -374,7 +394,7 @@ class PictureWriter {
 
   [[nodiscard]] std::string row_markup(const RowKey& key, double y) const {
     const bool is_effect = key.shelf == Shelf::effect;
-    if (is_effect && key.which >= board_.effects_of(of_.followed).size()) return {};
+    if (is_effect && key.which >= effects_in_row(key).size()) return {};
     std::string svg = text_at(12, y + (is_effect ? 15 : 4), "small", row_label(key));
     const bool is_noted = std::any_of(of_.stays.begin(), of_.stays.end(), [&](const Stay& stay) {
       return BoardRows::key_of(board_, stay) == key;
@@ -433,8 +453,12 @@ class PictureWriter {
   [[nodiscard]] std::vector<State> states() const {
     const std::string number = std::to_string(job_number(of_.followed));
     const std::vector<Effect>& effects = board_.effects_of(of_.followed);
-    const bool charges = job_noun(board_) == "payment";
-    const std::string who = charges ? "Card " + number : "Job " + number;
+    const bool is_of_service =
+        board_.has_services && !effects.empty() && !effects[of_.main_effect].is_charge();
+    const bool charges = job_noun(board_) == "payment" && !is_of_service;
+    const std::string who = charges         ? "Card " + number
+                            : is_of_service ? capitalized(name_as_words(effects[of_.main_effect].name))
+                                            : "Job " + number;
     const std::string done = charges           ? "charged"
                              : effects.empty() ? "done"
                                                : std::string(effects[of_.main_effect].done);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "explain/board_words.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -59,7 +61,8 @@ RowKey BoardRows::key_of(const Board& board, const Stay& stay) {
 BoardRows::BoardRows(const Board& board, const std::map<RowKey, std::uint8_t>& used) : drafted_(board) {
   BoardGraph& graph = drafted_.graph;
   for (std::size_t card = 0; card < graph.cards.size(); ++card) {
-    double y = kHeader;
+    const std::size_t handlers = handler_names(board, board.parts[index(drafted_.parts[card])]).size();
+    double y = kHeader + kHandlerLine * static_cast<double>(handlers);
     for (const auto& [key, most] : used) {
       if (key.part != board.parts[index(drafted_.parts[card])].drafted) continue;
       rows_[key] = key.shelf == Shelf::effect ? y - 1 : y + 9;

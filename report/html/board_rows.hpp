@@ -28,6 +28,7 @@ struct RowKey {
 
 // In units of the picture.
 inline constexpr double kCardWidth = 328, kColumnsFrom = 75, kColumnsTo = 305.5;
+inline constexpr double kHandlerLine = 15;  // a worker's card lists its handlers below its title
 
 class BoardRows {
  public:

@@ -271,8 +271,8 @@ std::string sentence(std::string text) {
   return text.empty() || text.back() == '.' ? text : text + ".";
 }
 
-std::optional<KeyNumber> number_of_claim(const Part& part, const KeyParam& key) {
-  for (const BoardStep& step : part.steps) {
+std::optional<KeyNumber> number_of_claim(const Board& board, const Part& part, const KeyParam& key) {
+  for (const BoardStep& step : board.steps_of(part)) {
     const std::span<const ParamSpec> options = step.kind->options();
     for (std::size_t at = 0; at < options.size(); ++at) {
       const Duration ttl{step.options.at(at)};
@@ -297,7 +297,7 @@ std::optional<KeyNumber> number_of(const Board& board, std::size_t part_at, cons
   const Part& part = board.parts[part_at];
   if (part.first_replica != part_at || (key.name == "confirm_timeout" && !can_lose_confirm(board)))
     return std::nullopt;
-  if (key.name == "ttl") return number_of_claim(part, key);
+  if (key.name == "ttl") return number_of_claim(board, part, key);
   for (const ParamSpec& spec : part.kind->params()) {
     if (spec.name != key.name || spec.source.empty()) continue;
     const Value value = spec.get(part.params);
@@ -338,8 +338,9 @@ std::vector<KeyNumber> key_numbers(const Board& board) {
       break;
     }
   }
-  const auto consuming = std::find_if(board.links.begin(), board.links.end(),
-                                      [](const Link& link) { return link.talk == Talk::consuming; });
+  const auto consuming = std::find_if(board.links.begin(), board.links.end(), [](const Link& link) {
+    return link.talk == Talk::consuming && !link.carries_requests;
+  });
   if (consuming == board.links.end()) return numbers;
   const int trips = consuming->protocol->acknowledgment_round_trips;
   numbers.push_back({std::to_string(trips),

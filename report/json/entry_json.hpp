@@ -12,7 +12,8 @@ Json seconds_json(Time at);
 Json job_json(JobId job);
 Json message_json(MessageId message);
 
-// {"entry", "at", "what", "part", "job", "message", "delivery"}.
+// {"entry", "at", "what", "part", "job", "message", "delivery"}, and "topic" and "handler" if the entry has
+// them.
 Json entry_json(const Board& board, const Entry& entry, EntryId id);
 
 // {"headline", "steps"}, or null if nothing explains the failure.

@@ -7,6 +7,7 @@
 #include "report/json/problems_json.hpp"
 #include "report/json/run_json.hpp"
 #include "report/json/search_json.hpp"
+#include "verdict/baseline/baseline.hpp"
 
 namespace ackboard {
 namespace {
@@ -47,6 +48,7 @@ Json run_file_json(const FileFindings& file, const Films& films) {
   for (const Subject& subject : file.subjects) {
     Json variant = variant_json(*subject.run, result.variants.front());
     if (const auto film = films.find(subject.variant); film != films.end()) variant["film"] = film->second;
+    add_baseline_json(variant, subject);
     variant["failures"] = failures_json(subject.checks);
     variants.push_back(std::move(variant));
   }
@@ -86,6 +88,7 @@ Json searched_variant_json(const Subject& subject, const SearchOptions& options)
   for (const AllowedOutcome& each : variant.board.outcomes)
     json["outcomes"][each.name]["effects"] = each.effects;
   json["monthly_cost"] = amount_json(Unit::money, variant.board.monthly_cost_micro_usd());
+  add_baseline_json(json, subject);
   json["failures"] = failures_json(subject.checks);
   if (variant.is_for_comparison) json["for_comparison"] = true;
   json["search"] = variant_json(*subject.search, options);

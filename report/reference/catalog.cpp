@@ -7,6 +7,7 @@
 #include "io/text/older_names.hpp"
 #include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
+#include "io/values/named_handlers.hpp"
 #include "io/values/value_parts.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/fault.hpp"
@@ -57,6 +58,12 @@ std::string_view type_name(ParamType type) {
       return "link";
     case ParamType::name:
       return "name";
+    case ParamType::topic:
+      return "topic";
+    case ParamType::cases:
+      return "cases";
+    case ParamType::handlers:
+      return "handlers";
   }
   return {};
 }
@@ -71,6 +78,7 @@ std::string standard_text(const ParamSpec& spec) {
 std::string type_form_of(ParamSpec spec) {
   if (spec.type == ParamType::choice) return {};
   spec.endless = {};
+  spec.may_name_producer = false;
   return form_text(spec);
 }
 
@@ -173,8 +181,22 @@ CatalogGroup link_group() {
           "Links",
           "an element of \"links\"",
           {link},
-          "A link goes from a producer to a broker; from a broker to a consumer; from a consumer to a "
+          "A link goes from a producer to a broker or a consumer; from a broker to a consumer; from a "
+          "consumer to a "
           "database, cache, service, payment provider or broker; or from a relay to a database or broker."};
+}
+
+CatalogGroup named_handler_group() {
+  const CatalogEntry member{"handlers",
+                            "One handler of a worker, written as an object.",
+                            {},
+                            catalog_params(named_handler_params())};
+  return {"named_handler",
+          "Named handlers",
+          "a member of a worker's \"handlers\"",
+          {member},
+          "A member is a list of steps, a preset, or an object with these keys. Its name is its topic, "
+          "unless it states another."};
 }
 
 // What it sets other than by default.
@@ -253,9 +275,11 @@ std::vector<CatalogGroup> catalog() {
                "a preset for the \"handler\" of a consumer, in place of a list of steps; its `effect` is a "
                "`call` if the worker is linked to a provider or service",
                handler_presets()),
+      named_handler_group(),
       group_of("measure", "Measures", "the name of a goal in \"goals\"", measure_kinds(),
                "`duplicates`, `lost_writes` and `effects` can be limited to one effect, as in `duplicates of "
-               "charge`. A measure that is undefined in a run fails any goal except `any`."),
+               "charge`, and a time to one producer's jobs, as in `latency_p99 of logins`. A measure that is "
+               "undefined in a run fails any goal except `any`."),
   };
 }
 

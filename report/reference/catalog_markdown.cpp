@@ -38,10 +38,11 @@ std::string code(std::string_view text) { return "`" + std::string(text) + "`"; 
 
 std::string cell(std::string_view text) { return " " + escaped(text) + " |"; }
 
-// A link to the heading with this text. Headings are single words.
+// A link to the heading with this text.
 std::string heading_link(std::string_view heading) {
   std::string anchor = lower_case(heading);
   std::erase(anchor, '`');
+  std::ranges::replace(anchor, ' ', '-');
   return "[" + std::string(heading) + "](#" + anchor + ")";
 }
 

@@ -13,6 +13,7 @@
 #include "io/scenario/search_settings.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/text/older_names.hpp"
+#include "io/values/named_handlers.hpp"
 #include "io/values/value_parts.hpp"
 #include "report/reference/value_schema.hpp"
 #include "sim/fault.hpp"
@@ -56,21 +57,41 @@ Json handler_schema() {
   return {{"anyOf", {{{"anyOf", std::move(names)}}, {{"type", "array"}, {"items", reference_to("step")}}}}};
 }
 
+// A variant changes some members of a handler's object, and removes a handler or a member with null.
+Json named_handlers_schema(bool is_change) {
+  const Json null = {{"type", "null"}};
+  Json properties = Json::object(), required = Json::array();
+  for (const ParamSpec& spec : named_handler_params()) {
+    properties[std::string(spec.name)] = is_change ? any_of({param_schema(spec), null}) : param_schema(spec);
+    if (spec.required && !is_change) required.push_back(spec.name);
+  }
+  std::vector<Json> forms{reference_to("handler"), object_of("A handler with its settings.",
+                                                             std::move(properties), std::move(required))};
+  if (is_change) forms.push_back(null);
+  return {{"type", "object"},
+          {"propertyNames", reference_to("topic")},
+          {"additionalProperties", any_of(std::move(forms))}};
+}
+
 // ---- goals
 
 Json goals_schema() {
   Json properties = Json::object();
   std::string with_effect;
+  Json patterns = Json::object();
   for (const MeasureKind* measure : measure_kinds()) {
     properties[std::string(measure->name)] = goal_schema(*measure);
+    if (measure->of_producer != nullptr)
+      patterns["^" + std::string(measure->name) + " of .+$"] = goal_schema(*measure);
     if (measure->of_effect != nullptr)
       with_effect += (with_effect.empty() ? "" : "|") + std::string(measure->name);
   }
-  const Json any = {{"description", "The goal of one effect alone, such as \"duplicates of charge\"."}};
+  patterns["^(" + with_effect + ") of [a-z0-9_]+$"] = {
+      {"description", "The goal of one effect alone, such as \"duplicates of charge\"."}};
   return {{"description", "The goals of each variant: a measure and its required value."},
           {"type", "object"},
           {"properties", std::move(properties)},
-          {"patternProperties", {{"^(" + with_effect + ") of [a-z0-9_]+$", any}}},
+          {"patternProperties", std::move(patterns)},
           {"additionalProperties", false}};
 }
 
@@ -86,7 +107,8 @@ Json changed_part_schema() {
   for (const PartKind* kind : part_kinds()) {
     for (const ParamSpec& spec : kind->params()) {
       if (forms[spec.name].empty()) order.push_back(spec.name);
-      forms[spec.name].push_back(param_schema(spec));
+      forms[spec.name].push_back(spec.type == ParamType::handlers ? named_handlers_schema(true)
+                                                                  : param_schema(spec));
       if (can_be_open(spec)) may_be_open.insert(spec.name);
     }
   }
@@ -103,6 +125,7 @@ Json changed_part_schema() {
 Json changed_goals_schema() {
   Json goals = goals_schema();
   for (auto& [name, schema] : goals["properties"].items()) schema = or_null(schema);
+  for (auto& [name, schema] : goals["patternProperties"].items()) schema = or_null(schema);
   return goals;
 }
 
@@ -325,6 +348,7 @@ Json definitions_of_schema() {
   }
   definitions["step"] = step_schema();
   definitions["handler"] = handler_schema();
+  definitions["handlers"] = named_handlers_schema(false);
   definitions["goals"] = goals_schema();
   definitions["changed_part"] = changed_part_schema();
   definitions["changed_goals"] = changed_goals_schema();

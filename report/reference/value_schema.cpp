@@ -109,6 +109,15 @@ Json form_schema(const ParamSpec& spec) {
       return wrapped_reference("handler");
     case ParamType::steps:
       return {{"type", "array"}, {"anyOf", Json::array({reference_to("handler"), {{"maxItems", 0}}})}};
+    case ParamType::topic:
+      if (!spec.may_be_list) return wrapped_reference("topic");
+      return any_of({reference_to("topic"),
+                     Json{{"type", "array"}, {"items", reference_to("topic")}, {"minItems", 1}}});
+    case ParamType::cases:
+      return {{"type", "array"},
+              {"items", {{"type", "string"}, {"pattern", "^[a-z0-9]+(_[a-z0-9]+)*$"}, {"maxLength", 40}}}};
+    case ParamType::handlers:
+      return wrapped_reference("handlers");
     case ParamType::integer:
       return bare_number(spec, *bare_unit(quantity_row(Quantity::count)));
     case ParamType::part:
@@ -247,6 +256,7 @@ Json value_definitions() {
   definitions["percentiles"] =
       object_of("A latency by its percentiles.", std::move(percentiles), Json::array({"p50"}));
   definitions["percentiles"]["minProperties"] = 2;
+  definitions["topic"] = {{"type", "string"}, {"pattern", "^[A-Za-z0-9_.:/-]{1,200}$"}};
   definitions["arrivals"] = arrivals_schema();
   for (const Quantity quantity :
        {Quantity::count, Quantity::duration, Quantity::money, Quantity::ratio, Quantity::rate})

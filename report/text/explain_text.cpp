@@ -156,7 +156,8 @@ std::string moments_text(const Explanation& explanation, const Style& style,
   for (const Moment& moment : explanation.moments) times.push_back(moment.at);
   const int decimals = decimals_to_tell_apart(times);
   const auto part_of = [&](const Moment& moment) {
-    return printable(explanation.variant.board.parts[index(moment.part)].name);
+    const std::string name = printable(explanation.variant.board.parts[index(moment.part)].name);
+    return moment.handler.empty() ? name : name + " (" + moment.handler + ")";
   };
   for (const Moment& moment : explanation.moments) {
     time_width = std::max(time_width, seconds_column(moment.at, decimals).size());

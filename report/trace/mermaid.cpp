@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "explain/board_words.hpp"
 #include "explain/playback/flights.hpp"
 #include "explain/story/story.hpp"
 #include "explain/story/webhook.hpp"
@@ -39,10 +40,13 @@ std::string participant(PartId part) { return "p" + std::to_string(index(part));
 
 std::string crossing_text(const Lane& lane, const Flight& flight, const Board& board) {
   const Link& link = board.links[index(lane.link)];
-  const PartId from = lane.forwards ? link.from : link.to, to = lane.forwards ? link.to : link.from;
-  std::string what(crossing_names()[static_cast<std::size_t>(lane.kind)]);
+  const PartId from = shown_part(board, lane.forwards ? link.from : link.to),
+               to = shown_part(board, lane.forwards ? link.to : link.from);
+  std::string what(crossing_names()[index(stated_crossing(link, lane.kind))]);
   if (lane.kind == Crossing::delivery) what += " " + std::to_string(flight.number);
   if (lane.kind == Crossing::acknowledgment && is_webhook_part(board, link.server)) what = "2xx";
+  if (const std::string& topic = board.routes[index(flight.route)].topic; !topic.empty())
+    what += (link.talk == Talk::asking ? " for " : " of ") + diagram_text(topic);
   if (flight.refused) what += ", refused";
   const bool arrived = flight.end == FlightEnd::arrived;
   if (!arrived) what += ", lost";
@@ -82,14 +86,16 @@ void write_mermaid(const Recording& recording, JobId job, std::ostream& out) {
                            rounded_text(moment.at.time_since_epoch())});
     }
     if (is_crossing(what)) continue;
-    lines.push_back({moment.at, index(moment.entry),
-                     "Note over " + participant(moment.part) + ": " + diagram_text(moment.words)});
+    lines.push_back(
+        {moment.at, index(moment.entry),
+         "Note over " + participant(shown_part(board, moment.part)) + ": " +
+             diagram_text(moment.handler.empty() ? moment.words : moment.handler + ": " + moment.words)});
   }
   std::stable_sort(lines.begin(), lines.end(), [](const DiagramLine& left, const DiagramLine& right) {
     return left.at != right.at ? left.at < right.at : left.order < right.order;
   });
   out << "sequenceDiagram\n";
-  for (std::uint16_t part = 0; part < board.parts.size(); ++part)
+  for (std::uint16_t part = 0; part < board.parts.size() && !board.parts[part].sends_requests(); ++part)
     out << "  participant " << participant(PartId{part}) << " as " << diagram_text(board.parts[part].name)
         << "\n";
   for (const DiagramLine& line : lines) out << "  " << line.text << "\n";

@@ -2,6 +2,7 @@
 
 #include <ostream>
 
+#include "explain/board_words.hpp"
 #include "report/json/entry_json.hpp"
 #include "report/trace/trace_writer.hpp"
 
@@ -55,13 +56,17 @@ Json summary_json(const Sequence& sequence) {
 }
 
 Json entry_json(const Board& board, const Entry& entry, EntryId id) {
-  return {{"entry", static_cast<std::uint32_t>(id)},
-          {"at", seconds_json(entry.at)},
-          {"what", name_of(entry.what)},
-          {"part", board.parts[index(entry.part)].name},
-          {"job", job_json(entry.job)},
-          {"message", message_json(entry.message)},
-          {"delivery", entry.message != kNoMessage && entry.delivery > 0 ? Json(entry.delivery) : Json()}};
+  Json json = {
+      {"entry", static_cast<std::uint32_t>(id)},
+      {"at", seconds_json(entry.at)},
+      {"what", name_of(entry.what)},
+      {"part", board.parts[index(entry.part)].name},
+      {"job", job_json(entry.job)},
+      {"message", message_json(entry.message)},
+      {"delivery", entry.message != kNoMessage && entry.delivery > 0 ? Json(entry.delivery) : Json()}};
+  if (const std::string& topic = topic_of(board, entry); !topic.empty()) json["topic"] = topic;
+  if (const std::string& handler = handler_name_of(board, entry); !handler.empty()) json["handler"] = handler;
+  return json;
 }
 
 const std::vector<TraceFormat>& trace_formats() {

@@ -4,12 +4,13 @@
 #include <charconv>
 #include <ostream>
 
+#include "explain/board_words.hpp"
 #include "io/json/json.hpp"
 #include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 
-TraceWriter::TraceWriter(const Board& board, std::ostream& out) : out_(out) {
+TraceWriter::TraceWriter(const Board& board, std::ostream& out) : board_(board), out_(out) {
   for (const Part& part : board.parts) parts_.push_back(escaped_json(json_line(part.name)));
 }
 
@@ -52,7 +53,14 @@ TraceWriter& TraceWriter::open_entry(const Entry& entry, EntryId id) {
   raw(R"(,"what":")"sv).raw(name_of(entry.what)).raw(R"(","part":)"sv).raw(parts_[index(entry.part)]);
   ordinal(R"(,"job":)"sv, job_number(entry.job));
   ordinal(R"(,"message":)"sv, static_cast<std::uint32_t>(entry.message) + 1);
-  return ordinal(R"(,"delivery":)"sv, entry.message == kNoMessage ? 0 : entry.delivery);
+  ordinal(R"(,"delivery":)"sv, entry.message == kNoMessage ? 0 : entry.delivery);
+  if (!board_.has_services) return *this;
+  // These names have no characters that need an escape.
+  if (const std::string& topic = topic_of(board_, entry); !topic.empty())
+    raw(R"(,"topic":")"sv).raw(topic).raw("\"");
+  if (const std::string& handler = handler_name_of(board_, entry); !handler.empty())
+    raw(R"(,"handler":")"sv).raw(handler).raw("\"");
+  return *this;
 }
 
 void TraceWriter::flush() {

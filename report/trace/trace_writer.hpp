@@ -30,6 +30,7 @@ class TraceWriter {
   void flush();
 
  private:
+  const Board& board_;
   std::ostream& out_;
   std::vector<std::string> parts_;  // their names as JSON strings
   std::string buffer_;

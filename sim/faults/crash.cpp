@@ -185,7 +185,7 @@ void compile_crash(const Board& board, Fault& fault, std::vector<FaultKind::Comp
 // is enough.
 bool can_crash(const Board& board, const FaultPoint& point) {
   if (point.question == Question::step_boundary)
-    return point.after || point.step == 0 || point.step == board.parts[point.place].handler_steps;
+    return point.after || point.step == 0 || point.step == board.handler_at(point)->handler_steps;
   if (is_moment_of(point, Signal::crash)) return true;
   return point.question == Question::event_handled && board.parts[point.place].kind->can_crash;
 }
@@ -207,7 +207,7 @@ std::any crash_exactly(const Board& board, const Injection& injection, std::uint
   } else {
     params.after = static_cast<std::int64_t>(*place_of(name, moment_names()));
   }
-  if (point.job != kNoJob) params.name_exactly(point);
+  if (point.job != kNoJob) params.name_exactly(board, point);
   if (point.job == kNoJob || nth > 0) params.nth = std::max(nth, 1U);
   return params;
 }

@@ -74,7 +74,7 @@ void compile_moment(const DisconnectParams& params, Fault& fault,
 void compile_crossing(const Board& board, const DisconnectParams& params, Fault& fault,
                       std::vector<FaultKind::Complaint>& complaints) {
   const Link& link = board.links[fault.place];
-  fault.what = static_cast<std::uint8_t>(*params.with);
+  fault.what = static_cast<std::uint8_t>(crossing_of(link, Crossing(*params.with)));
   // Where nothing is lost alone, what is lost takes the connection with it anyway.
   fault.question = link.loses_one_alone ? Question::connection : Question::crossing;
   if (!carries(link, Crossing{fault.what}))
@@ -108,8 +108,9 @@ std::any disconnect_exactly(const Board& board, const Injection& injection, std:
     params.silent = injection.point.after;
     return params;
   }
-  params.with = injection.point.what;
-  params.name_exactly(injection.point);
+  params.with = static_cast<std::int64_t>(
+      stated_crossing(board.links[injection.point.place], Crossing{injection.point.what}));
+  params.name_exactly(board, injection.point);
   if (nth > 0) params.nth = nth;
   return params;
 }

@@ -49,7 +49,7 @@ std::span<const ParamSpec> fail_params() {
          .type = ParamType::count,
          .least = std::int64_t{1},
          .most = std::int64_t{kMostSteps},
-         .meaning = "Which of the worker's steps of that kind throws, from 1. The steps of `on_giving_up` "
+         .meaning = "Which of the handler's steps of that kind throws, from 1. The steps of `on_giving_up` "
                     "count last.",
          .unset = "all of them"}));
     all.push_back(param<FailParams, &FailParams::effect>(
@@ -67,7 +67,7 @@ void check_failed_effect(const Board& board, const Fault& fault,
                          std::vector<FaultKind::Complaint>& complaints) {
   if (board.workers == 0) return;  // other errors have kept the handlers from being laid out
   std::vector<std::string> names;
-  for (const Part& worker : board.parts) {
+  for (const BoardHandler& worker : board.handlers) {
     for (const BoardStep& step : worker.steps) {
       if (step.role == StepRole::calls && !step.undoes &&
           index(board.links[index(step.link)].server) == fault.place)
@@ -119,7 +119,7 @@ std::any fail_exactly(const Board& board, const Injection& injection, std::uint3
   params.part = board.parts[point.place].name;
   if (!is_called(board, point.place)) params.step = point.what;
   params.after_work = point.after;
-  params.name_exactly(point);
+  params.name_exactly(board, point);
   if (injection.at != kNever) {
     params.part = board.parts[point.place].drafted;
     params.delivery = Selector::kAny;
@@ -128,10 +128,12 @@ std::any fail_exactly(const Board& board, const Injection& injection, std::uint3
       params.effect = effect_of_call(board, point);
       params.request = Selector::kAny;
       params.message.reset();
+      params.handler.clear();
+      params.topic.clear();
       return params;
     }
     if (point.number > 1) params.from = injection.amount;
-    const std::vector<BoardStep>& steps = board.parts[point.place].steps;
+    const std::vector<BoardStep>& steps = board.handler_at(point)->steps;
     const auto is_alike = [&point](const BoardStep& step) { return step.kind_index == point.what; };
     if (std::count_if(steps.begin(), steps.end(), is_alike) > 1)
       params.position = std::count_if(steps.begin(), steps.begin() + point.step + 1, is_alike);

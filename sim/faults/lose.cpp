@@ -16,9 +16,9 @@ struct LoseParams : Selector {
   std::string link;  // empty: every link that carries it
 };
 
-bool acknowledges(const Part& consumer) {
-  return std::any_of(consumer.steps.begin(), consumer.steps.end(),
-                     [](const BoardStep& step) { return step.kind->role == StepRole::acknowledges; });
+bool acknowledges(const Board& board, const Part& consumer) {
+  return std::ranges::any_of(board.steps_of(consumer),
+                             [](const BoardStep& step) { return step.role == StepRole::acknowledges; });
 }
 
 // Whether the fault looks at this link.
@@ -35,7 +35,7 @@ Sentence is_never_sent(const Board& board, std::size_t fault) {
     if (!looks_at(board, at, row)) continue;
     const Link& link = board.links[at];
     const bool sent =
-        what == Crossing::confirm ? link.confirms : acknowledges(board.parts[index(link.client)]);
+        what == Crossing::confirm ? link.confirms : acknowledges(board, board.parts[index(link.client)]);
     if (sent) return {};
   }
   if (what == Crossing::confirm) return "is never sent: confirms are off";
@@ -79,7 +79,8 @@ void compile_lose(const Board& board, Fault& fault, std::vector<FaultKind::Compl
   if (params.link.empty()) return;
   if (!board.place_at_link(fault, params.link))
     return complaints.push_back({"link", {"is not a link of this board: `{1}`", {params.link}}});
-  if (carries(board.links[fault.place], params.what)) return;
+  fault.what = static_cast<std::uint8_t>(crossing_of(board.links[fault.place], params.what));
+  if (carries(board.links[fault.place], Crossing{fault.what})) return;
   complaints.push_back(
       {"link",
        {params.what == Crossing::acknowledgment
@@ -111,9 +112,9 @@ std::uint8_t lose_telling(const FaultPoint& point) {
 
 std::any lose_exactly(const Board& board, const Injection& injection, std::uint32_t nth) {
   LoseParams params;
-  params.what = Crossing{injection.point.what};
+  params.what = stated_crossing(board.links[injection.point.place], Crossing{injection.point.what});
   params.link = board.links[injection.point.place].name;
-  params.name_exactly(injection.point);
+  params.name_exactly(board, injection.point);
   if (nth > 0) params.nth = nth;  // a handler may ask one part in several of its steps
   return params;
 }

@@ -47,16 +47,17 @@ void compile_rebalance(const Board& board, Fault& fault, std::vector<FaultKind::
   if (!board.place_at_part(fault, params.part))
     return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
   const Part& part = board.parts[fault.place];
-  // A board with other errors is not laid out, and the part may have no link.
-  const Link* link = part.links.empty() ? nullptr : &board.links[index(part.links.front())];
-  const bool reads_topic = part.role == Role::consumer && link != nullptr && link->talk == Talk::consuming &&
-                           kind_of_queues(board.params<BrokerParams>(link->server)).has_positions;
-  if (!reads_topic)
+  // A board with other errors is not laid out, so this asks the broker.
+  const std::span<const LinkId> inputs = part.input_links();
+  const auto link = std::ranges::find_if(inputs, [&board](LinkId each) {
+    return kind_of_queues(board.params<BrokerParams>(board.links[index(each)].server)).has_positions;
+  });
+  if (link == inputs.end())
     return complaints.push_back(
         {"part",
          {"is `{1}`, which is not in a consumer group; that needs a broker with \"redelivery\": \"offset\"",
           {part.name}}});
-  fault.place = static_cast<std::uint16_t>(part.links.front());
+  fault.place = static_cast<std::uint16_t>(*link);
   if (params.at) {
     fault.question = Question::moment;
     fault.at = kStart + *params.at;
@@ -80,7 +81,7 @@ std::any rebalance_exactly(const Board& board, const Injection& injection, std::
     params.at = injection.at - kStart;
     return params;
   }
-  params.name_exactly(injection.point);
+  params.name_exactly(board, injection.point);
   if (nth > 0) params.nth = nth;
   return params;
 }

@@ -88,7 +88,7 @@ void compile_place(const Board& board, const SlowParams& params, Fault& fault,
   if (!board.place_at_link(fault, params.link))
     return complaints.push_back({"link", {"is not a link of this board: `{1}`", {params.link}}});
   if (!params.what) return complaints.push_back({"what", "is missing: name what the link delays"});
-  fault.what = static_cast<std::uint8_t>(*params.what);
+  fault.what = static_cast<std::uint8_t>(crossing_of(board.links[fault.place], Crossing(*params.what)));
   if (!carries(board.links[fault.place], Crossing{fault.what}))
     complaints.push_back({"what", {"is never sent over `{1}`", {params.link}}});
 }
@@ -109,10 +109,16 @@ void compile_slow(const Board& board, Fault& fault, std::vector<FaultKind::Compl
 
 std::any slow_exactly(const Board& board, const Injection& injection, std::uint32_t nth) {
   SlowParams params;
-  params.part = board.parts[injection.point.place].name;
+  if (injection.point.question == Question::travelling) {
+    const Link& link = board.links[injection.point.place];
+    params.link = link.name;
+    params.what = static_cast<std::int64_t>(stated_crossing(link, Crossing{injection.point.what}));
+  } else {
+    params.part = board.parts[injection.point.place].name;
+  }
   params.by = injection.amount;
   if (injection.point.question == Question::pausing) params.before = injection.point.what;
-  params.name_exactly(injection.point);
+  params.name_exactly(board, injection.point);
   if (nth > 0) params.nth = nth;
   return params;
 }
@@ -127,8 +133,9 @@ const FaultKind slow_fault{
     .defaults = [] { return std::any(SlowParams{}); },
     .compile = compile_slow,
     .can_hit =
-        [](const Board&, const FaultPoint& point) {
-          return point.question == Question::working || point.question == Question::pausing;
+        [](const Board& board, const FaultPoint& point) {
+          return point.question == Question::working || point.question == Question::pausing ||
+                 (point.question == Question::travelling && board.has_services);
         },
     .telling = [](const FaultPoint&) { return std::uint8_t{6}; },
     .exactly = slow_exactly,

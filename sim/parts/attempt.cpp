@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/courses.hpp"
 #include "sim/entities.hpp"
 #include "sim/merged_jobs.hpp"
 #include "sim/parts/broker.hpp"
@@ -15,31 +16,47 @@ namespace {
 // Returns the message ID in the 40 bits that key_named() allows. A broker that assigns IDs gives a new one to
 // each queue's copy and after each redrive. Users assign one per publish; a relay, one per outbox row.
 std::uint64_t message_name(const Simulation& simulation, MessageId id) {
-  constexpr std::uint64_t kByBroker = 0x80;
+  constexpr std::uint64_t kByBroker = 0x80, kByProducer = 0x40;
   const MessageRow& message = simulation.state().messages[index(id)];
   if (simulation.params<BrokerParams>(message.broker).names_messages)
     return ((kByBroker | message.renamed) << 32U) | index(id);
-  if (simulation.board().parts[index(message.broker)].origin == message.broker)
+  const Board& board = simulation.board();
+  if (board.routes[index(message.route)].is_entry())
     return (std::uint64_t{message.copy} << 32U) | index(message.job);
+  const DestinationId destination = simulation.state().submissions[index(message.submission)].destination;
+  if (board.destinations[index(destination)].producer != kNoPart)
+    return ((kByProducer | message.copy % kByProducer) << 32U) | index(message.submission);
   return static_cast<std::uint32_t>(message.submission);
 }
 
 }  // namespace
 
-ACKBOARD_INLINE void Attempt::start(DeliveryId id) {
+// Each subscriber counts its own attempts, so that it draws the same times whatever the others do.
+ACKBOARD_INLINE std::uint32_t Attempt::count_attempt(JobId job) {
+  State& state = simulation_.state();
+  if (handler_->subscriber == SubscriberId{})
+    return static_cast<std::uint32_t>(++state.jobs[index(job)].attempts);
+  const std::size_t others = simulation_.board().subscribers.size() - 1;
+  return ++state.attempt_counts[index(job) * others + index(handler_->subscriber) - 1];
+}
+
+ACKBOARD_INLINE void Attempt::start(DeliveryId id, const Link& link) {
   is_in(AttemptPhase::idle);
   DeliveryRow& delivery = simulation_.state().deliveries[index(id)];
-  const JobId job = simulation_.state().messages[index(delivery.message)].job;
+  const MessageRow& message = simulation_.state().messages[index(delivery.message)];
+  const std::uint8_t handler = link.handler_of_route[index(message.route)];
+  handler_ = simulation_.view(part_id_).handlers + handler;
   row_ = {.started = simulation_.now(),
           .delivery = static_cast<std::uint32_t>(id),
-          .number = static_cast<std::uint32_t>(++simulation_.state().jobs[index(job)].attempts),
+          .number = count_attempt(message.job),
           .entry = delivery.entry,
           .batch = row_.batch,
           .poll_timer = row_.poll_timer,
           .silence_timer = row_.silence_timer,
           .kill_timer = row_.kill_timer,
+          .handler = handler,
           .phase = AttemptPhase::running,
-          .acknowledged = params_.auto_ack};
+          .acknowledged = link.settings.auto_ack};
   simulation_.require(row_.number != 0, "a job has more attempts than its row can count");
   delivery.client_side = ClientSide::running;
   note(What::attempt_started, row_);
@@ -56,10 +73,10 @@ ACKBOARD_INLINE void Attempt::on_step_done() {
 void Attempt::advance() {
   const Errand errand = own_errand();
   const BoardStep* const last =
-      part_.steps.data() + (row_.gives_up ? part_.steps.size() : part_.handler_steps);
-  std::uint32_t& begun = simulation_.reach().parts[index(part_id_)].begun;
+      handler_->steps.data() + (row_.gives_up ? handler_->steps.size() : handler_->handler_steps);
+  std::uint32_t& begun = reached().begun;
   // With `auto_ack`, a handler that only acknowledges has no steps.
-  for (const BoardStep* step = part_.steps.data() + row_.step; step != last; ++step) {
+  for (const BoardStep* step = handler_->steps.data() + row_.step; step != last; ++step) {
     begun |= 1U << row_.step;
     if (asked_ != 0 && is_hit_before()) return;
     if (step->link != kNoLink && !row_.throws) return begin_request(*step);
@@ -90,7 +107,7 @@ bool Attempt::misses_requirement() {
                 : simulation_.stands(message_of(row_.delivery).job, step.required))
     return false;
   row_.kept_by = note(What::effect_missing, row_, step.required);
-  fail(!step.if_missing                       ? params_.on_failure
+  fail(!step.if_missing                       ? settings().on_failure
        : step.if_missing == IfMissing::ack    ? OnFailure::ack
        : step.if_missing == IfMissing::refuse ? OnFailure::refuse
                                               : retry_later());
@@ -110,9 +127,10 @@ ACKBOARD_INLINE bool Attempt::is_hit_before() {
 ACKBOARD_INLINE Duration Attempt::begin_work(const BoardStep& step) {
   if (step.charges) ++simulation_.state().counters.provider_calls;
   Duration takes = time_of(step);
-  if (step.waits && row_.batch == kNone && !row_.throws) {
-    Subscription(*this).acknowledge(row_, false);
-    takes = sum_of(takes, link_.round_trip);
+  if (step.waits && row_.batch == kNone && !row_.throws && !row_.acknowledged &&
+      input().protocol->answers_acknowledgments) {
+    subscription().acknowledge(row_, false);
+    takes = sum_of(takes, input().round_trip);
   }
   if (takes > Duration::zero() && (asked_ & only(Question::working)) != 0)
     takes = simulation_.time_of_work(point_at(Question::working), takes, row_.delivery, row_.entry);
@@ -126,13 +144,13 @@ ACKBOARD_INLINE bool Attempt::complete_step(const BoardStep& step, const Errand&
     note(What::threw, row_);
     result = StepResult::refuse;
   } else if (step.role == StepRole::acknowledges) {
-    if (!row_.acknowledged) Subscription(*this).acknowledge(row_, row_.step + 1 == part_.handler_steps);
+    if (!row_.acknowledged) subscription().acknowledge(row_, row_.step + 1 == handler_->handler_steps);
   } else if (step.role >= StepRole::publishes && (step.topic != kNoLink || step.role == StepRole::custom)) {
     if (step.role == StepRole::custom) {
       ask_itself(row_.step);
       return false;
     }
-    stage(step.topic);
+    stage(step);
   } else {
     result = own_store().run(errand, step, row_.step, step.key == KeyOf::none ? 0 : key_of(step));
   }
@@ -152,7 +170,7 @@ bool Attempt::finish_step(const BoardStep& step, StepResult result) {
   if (!row_.is_active() || result == StepResult::wait) return false;
   if (result == StepResult::refuse) {
     row_.kept_by = row_.entry;
-    fail(params_.on_failure);
+    fail(settings().on_failure);
     return false;
   }
   track_transaction(step);
@@ -161,7 +179,7 @@ bool Attempt::finish_step(const BoardStep& step, StepResult result) {
     ++row_.step;
     return true;
   }
-  simulation_.reach().parts[index(part_id_)].diverted |= 1U << row_.step;
+  reached().diverted |= 1U << row_.step;
   if (result == StepResult::skip || row_.gives_up) {
     result == StepResult::skip ? skip_guarded_step(step) : end_giving_up();
     return false;
@@ -170,9 +188,9 @@ bool Attempt::finish_step(const BoardStep& step, StepResult result) {
   if (!row_.has_effect) ++simulation_.state().counters.suppressed;
   note(What::suppressed, row_);
   if (step.key == KeyOf::entity && simulation_.board().merges_jobs)
-    await_merge(simulation_, row_.delivery, part_.handler().subspan(row_.step), row_.entry);
+    await_merge(simulation_, row_.delivery, handler_->handler().subspan(row_.step), row_.entry);
   roll_back();
-  if (!row_.acknowledged) Subscription(*this).acknowledge(row_, true);
+  if (!row_.acknowledged) subscription().acknowledge(row_, true);
   if (row_.is_active()) end_handler();
   return false;
 }
@@ -188,8 +206,9 @@ ACKBOARD_INLINE FaultPoint Attempt::point_at(Question question) {
   const Passage whose = simulation_.passage_of(delivery_row(row_.delivery));
   // A slow fault selects a part, whichever step it runs.
   const std::uint8_t what = question == Question::working ? 0 : current_step().kind_index;
-  return {question, what,        false,     row_.step,  static_cast<std::uint16_t>(part_id_),
-          0,        whose.queue, whose.job, whose.copy, whose.number};
+  return {question,   what,        false,     row_.step,  static_cast<std::uint16_t>(part_id_),
+          0,          whose.queue, whose.job, whose.copy, whose.number,
+          whose.route};
 }
 
 ACKBOARD_INLINE bool Attempt::crashes_at(bool after) {
@@ -202,16 +221,18 @@ ACKBOARD_INLINE bool Attempt::crashes_at(bool after) {
 }
 
 [[gnu::noinline]] void Attempt::crash(Duration restart_after, bool after) {
-  if (params_.acks_on_crash.value_or(false) && !row_.acknowledged && row_.batch == kNone)
-    Subscription(*this).acknowledge(row_, true);
+  if (settings().acks_on_crash.value_or(false) && !row_.acknowledged && row_.batch == kNone)
+    subscription().acknowledge(row_, true);
   simulation_.crash(part_id_, restart_after, row_.entry, crashed_at_step(row_.step, after));
 }
 
 // Each step has a draw of its own, except that the steps with an exponential `handling_time` share one.
 Duration Attempt::draw_time(const BoardStep& step) {
   const bool is_shared = step.handling && step.takes.shape == Delay::Shape::exponential;
-  const auto use = static_cast<std::uint16_t>(is_shared ? 0 : &step - part_.steps.data() + 1);
-  return simulation_.draw(step.takes, part_id_, {index(message_of(row_.delivery).job), row_.number, use});
+  const auto use = static_cast<std::uint16_t>(is_shared ? 0 : &step - handler_->steps.data() + 1);
+  return simulation_.draw(
+      step.takes, part_id_,
+      {(std::uint64_t{handler_->name_hash} << 32U) | index(message_of(row_.delivery).job), row_.number, use});
 }
 
 // Returns the key that the step sends in that request, or 0 if it has none.
@@ -237,7 +258,7 @@ void Attempt::fail(OnFailure then) {
   if (!is_in(AttemptPhase::running)) return;
   const bool is_last =
       params_.gives_up_after && delivery_row(row_.delivery).number >= *params_.gives_up_after;
-  if (then == OnFailure::requeue && link_.has_positions && is_last) then = OnFailure::refuse;
+  if (then == OnFailure::requeue && input().has_positions && is_last) then = OnFailure::refuse;
   if (row_.gives_up) then = OnFailure{row_.failure};
   cancel_event();
   note(What::failed, row_, static_cast<std::uint8_t>(then), row_.kept_by);
@@ -251,24 +272,25 @@ void Attempt::fail(OnFailure then) {
 // Whether `on_giving_up` is still to run: the handler has refused the message, or failed on its last try.
 bool Attempt::has_to_give_up() {
   const auto then = OnFailure{row_.failure};
-  if (!part_.compensates() || row_.gives_up || then == OnFailure::crash) return false;
+  if (!handler_->compensates() || row_.gives_up || then == OnFailure::crash) return false;
   // A step can also acknowledge without having failed, as after a 409.
   if (then == OnFailure::ack)
-    return params_.on_failure == OnFailure::ack ||
+    return settings().on_failure == OnFailure::ack ||
            (current_step().on_error == AfterAnswer::ack && current_step().on_409 != AfterAnswer::ack);
-  if (then == OnFailure::refuse || (row_.acknowledged && !params_.puts_back)) return true;
-  if (then == OnFailure::requeue && !simulation_.params<BrokerParams>(link_.server).counts_given_back)
+  if (then == OnFailure::refuse || (row_.acknowledged && !settings().puts_back)) return true;
+  if (then == OnFailure::requeue && !simulation_.params<BrokerParams>(input().server).counts_given_back)
     return false;
   const std::int64_t tries =
       std::int64_t{delivery_row(row_.delivery).number} - message_of(row_.delivery).spared;
-  return tries >= simulation_.board().parts[index(link_.server)].tries;
+  return tries >= simulation_.board().parts[index(input().server)].tries;
 }
 
 void Attempt::give_up() {
-  note(What::giving_up, row_, part_.handler_steps);
+  note(What::giving_up, row_, handler_->handler_steps);
+  note_recovery(simulation_, message_of(row_.delivery).job);
   row_.gives_up = true;
   row_.phase = AttemptPhase::running;
-  row_.step = part_.handler_steps;
+  row_.step = handler_->handler_steps;
   row_.requests = 0;
   row_.first_call = kNone;
   row_.throws = false;
@@ -277,7 +299,7 @@ void Attempt::give_up() {
 }
 
 [[gnu::noinline]] void Attempt::end_giving_up() {
-  row_.step = static_cast<std::uint8_t>(part_.steps.size() - 1);
+  row_.step = static_cast<std::uint8_t>(handler_->steps.size() - 1);
   row_.phase = AttemptPhase::failing;
   roll_back();
   clean_up(0);
@@ -294,11 +316,11 @@ bool Attempt::is_past_cleanup(const BoardStep& step) const {
   return end <= failed && (!end->is_inside || std::any_of(end, failed, commits));
 }
 
-ACKBOARD_INLINE void Attempt::end_handler() { part_.final_cleanup == 0 ? end() : release(); }
+ACKBOARD_INLINE void Attempt::end_handler() { handler_->final_cleanup == 0 ? end() : release(); }
 
 [[gnu::noinline]] void Attempt::release() {
   const std::uint8_t done = row_.step;
-  row_.step = part_.final_cleanup - 1;
+  row_.step = handler_->final_cleanup - 1;
   row_.phase = AttemptPhase::releasing;
   clean_up(done);
 }
@@ -308,7 +330,7 @@ void Attempt::clean_up(std::uint8_t steps) {
   const bool has_failed = row_.phase == AttemptPhase::failing;
   row_.call = kNone;
   while (steps-- > 0) {
-    const BoardStep& step = part_.steps[steps];
+    const BoardStep& step = handler_->steps[steps];
     const bool is_due = has_failed && step.kind->runs_on_failure(step) && !is_past_cleanup(step);
     if (!is_due && !step.kind->runs_at_end(step)) continue;
     if (step.link == kNoLink) return ask_itself(steps);
@@ -316,8 +338,8 @@ void Attempt::clean_up(std::uint8_t steps) {
   }
   if (!has_failed) return schedule(Duration::zero(), Signal::pause_over);
   const bool waits =
-      OnFailure{row_.failure} == OnFailure::requeue && !(row_.batch != kNone && params_.lists_failures);
-  schedule(waits && !has_to_give_up() ? params_.requeue_after : Duration::zero(), Signal::pause_over);
+      OnFailure{row_.failure} == OnFailure::requeue && !(row_.batch != kNone && settings().lists_failures);
+  schedule(waits && !has_to_give_up() ? settings().requeue_after : Duration::zero(), Signal::pause_over);
 }
 
 void Attempt::on_timer(Signal signal) {
@@ -344,16 +366,17 @@ void Attempt::end_failed() {
   const auto then = OnFailure{row_.failure};
   if (then == OnFailure::crash) return crash(kUsualRestart, false);
   if (row_.batch == kNone) {
-    Subscription(*this).settle_failed(row_, then);
+    subscription().settle_failed(row_, then);
     return row_.is_active() ? end() : void();
   }
   DeliveryRow& delivery = delivery_row(row_.delivery);
   delivery.in_batch = then == OnFailure::ack ? InBatch::to_acknowledge : InBatch::to_give_back;
-  const bool fails_batch = !params_.lists_failures && then != OnFailure::ack;
-  if (fails_batch) Subscription(*this).drop_buffered(delivery.next_buffered, row_.entry);
-  if (params_.lists_failures && then != OnFailure::ack && params_.rest_of_batch != RestOfBatch::handle) {
-    Subscription(*this).drop_buffered(delivery.next_buffered, row_.entry);
-    const bool reports = params_.rest_of_batch == RestOfBatch::report;
+  const bool fails_batch = !settings().lists_failures && then != OnFailure::ack;
+  if (fails_batch) drop_from(delivery.next_buffered, row_.entry);
+  if (settings().lists_failures && then != OnFailure::ack &&
+      settings().rest_of_batch != RestOfBatch::handle) {
+    drop_from(delivery.next_buffered, row_.entry);
+    const bool reports = settings().rest_of_batch == RestOfBatch::report;
     for (std::uint32_t at = delivery.next_buffered; at != kNone; at = delivery_row(at).next_buffered)
       delivery_row(at).in_batch = reports ? InBatch::to_give_back : InBatch::to_acknowledge;
   }

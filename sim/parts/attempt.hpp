@@ -10,15 +10,20 @@
 #pragma once
 
 #include "sim/parts/consumer.hpp"
+#include "sim/parts/subscription.hpp"
 
 namespace ackboard {
 
 class Attempt : ConsumerContext {
  public:
   Attempt(Consumer& consumer, std::uint32_t id)
-      : ConsumerContext(consumer), consumer_(consumer), row_(row_at(id)), id_(id) {}
+      : ConsumerContext(consumer),
+        consumer_(consumer),
+        row_(row_at(id)),
+        handler_(&handler_of(row_)),
+        id_(id) {}
 
-  void start(DeliveryId delivery);
+  void start(DeliveryId delivery, const Link& link);  // `link` has carried the delivery
   void stop(EntryId cause);
   void on_step_done();
   void on_answer(std::uint32_t call, Answer answer, const Event& event);
@@ -67,7 +72,7 @@ class Attempt : ConsumerContext {
   void ignore_error();
   bool send_request(LinkId over, std::uint8_t step, bool rolls_back);
   void publish(std::uint32_t call);
-  void stage(LinkId topic);
+  void stage(const BoardStep& step);
   Passage note_published(SubmissionId id, LinkId link);
   void roll_back();
   [[nodiscard]] LinkId transaction_link() const;
@@ -76,8 +81,8 @@ class Attempt : ConsumerContext {
     return simulation_.require(row_.phase == phase, "an attempt was in the wrong phase for an event");
   }
   // A function on a lease broker has no way to nack, so its failed delivery returns when the lease ends.
-  [[nodiscard]] OnFailure retry_later() const {
-    return params_.on_failure == OnFailure::leave ? OnFailure::leave : OnFailure::requeue;
+  [[nodiscard]] OnFailure retry_later() {
+    return settings().on_failure == OnFailure::leave ? OnFailure::leave : OnFailure::requeue;
   }
   void track_transaction(const BoardStep& step) {
     if (step.role == StepRole::opens || step.role == StepRole::closes)
@@ -90,13 +95,21 @@ class Attempt : ConsumerContext {
   ACKBOARD_INLINE void schedule(Duration after, Signal signal) {
     row_.event = simulation_.schedule(after, {.part = part_id_, .signal = signal, .subject = id_});
   }
-  [[nodiscard]] const BoardStep& current_step() const { return part_.steps[row_.step]; }
+  [[nodiscard]] const BoardStep& current_step() const { return handler_->steps[row_.step]; }
+  const Link& input() { return link_of(row_.delivery); }
+  const ClientSettings& settings() { return input().settings; }
+  Subscription subscription() { return {*this, delivery_row(row_.delivery).link}; }
+  std::uint32_t count_attempt(JobId job);
+  [[nodiscard]] Reach::OfHandler& reached() {
+    return simulation_.reach().handlers[part_.first_handler + row_.handler];
+  }
   [[nodiscard]] bool is_store(LinkId link) const { return simulation_.board().links[index(link)].to_store; }
   Store own_store() { return {simulation_, part_id_, params_}; }
-  Errand own_errand() { return {part_id_, id_, row_.delivery, part_.steps.data(), &row_.entry}; }
+  Errand own_errand() { return {part_id_, id_, row_.delivery, handler_->steps.data(), &row_.entry}; }
 
   Consumer& consumer_;
   AttemptRow& row_;
+  const BoardHandler* handler_;  // of the row's delivery
   const std::uint32_t id_;
   bool has_paused_ = false;  // before the current step
 };

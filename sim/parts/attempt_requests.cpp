@@ -21,7 +21,7 @@ void Attempt::ask() {
   // Measured with pika's blocking connection: a publish on a connection that the broker has closed fails.
   if (step.role == StepRole::publishes && is_given_up(step.link)) {
     row_.kept_by = simulation_.lose_connection(step.link, link.client_session, link.lost);
-    return fail(params_.on_failure);
+    return fail(settings().on_failure);
   }
   if (!is_store(step.link)) {
     ++row_.requests;
@@ -31,7 +31,7 @@ void Attempt::ask() {
   if (send_request(step.link, row_.step, false)) return;
   row_.kept_by = link.lost;
   // The request waits if a new connection is being opened, and fails if the server refuses connections.
-  if (link.connecting == kNone) return is_store(step.link) ? fail(params_.on_failure) : ask_again();
+  if (link.connecting == kNone) return is_store(step.link) ? fail(settings().on_failure) : ask_again();
   row_.phase = AttemptPhase::reconnecting;
 }
 
@@ -39,13 +39,14 @@ void Attempt::ask() {
 void Attempt::ask_itself(std::uint8_t step) {
   RowLog<CallRow>& calls = simulation_.state().calls;
   row_.call = static_cast<std::uint32_t>(calls.size());
-  calls.emplace_back() = {.key = key_of(part_.steps[step], row_.call),
+  calls.emplace_back() = {.key = key_of(handler_->steps[step], row_.call),
                           .attempt = id_,
                           .delivery = row_.delivery,
                           .entry = row_.entry,
-                          .link = link_id_,
+                          .link = delivery_row(row_.delivery).link,
                           .step = step,
-                          .request = row_.cleans_up() ? Request::kCleanup : std::uint8_t{1}};
+                          .request = row_.cleans_up() ? Request::kCleanup : std::uint8_t{1},
+                          .handler = row_.handler};
   on_own_request({.part = part_id_, .signal = Signal::work_done, .subject = row_.call});
 }
 
@@ -69,11 +70,12 @@ ACKBOARD_INLINE bool Attempt::send_request(LinkId over, std::uint8_t step, bool 
   call.session = link_row(over).client_session;
   call.step = step;
   call.rolls_back = rolls_back;
+  call.handler = row_.handler;
   if (!rolls_back) {
     row_.call = id;
-    call.key = key_of(part_.steps[step], id);
+    call.key = key_of(handler_->steps[step], id);
     call.request = row_.cleans_up() ? Request::kCleanup : std::max<std::uint8_t>(row_.requests, 1);
-    if (is_store(over)) call.takes = time_of(part_.steps[step]);
+    if (is_store(over)) call.takes = time_of(handler_->steps[step]);
   }
   if (simulation_.board().links[index(over)].talk == Talk::publishing) {
     publish(id);
@@ -91,7 +93,9 @@ void Attempt::publish(std::uint32_t id) {
   CallRow& call = state.calls[id];
   const std::uint32_t first = state.calls[row_.first_call].submission;
   const SubmissionId submission =
-      first == kNone ? simulation_.submit_again(message_of(row_.delivery), row_.entry) : SubmissionId{first};
+      first == kNone
+          ? simulation_.submit_again(message_of(row_.delivery), current_step().destination, row_.entry)
+          : SubmissionId{first};
   call.submission = static_cast<std::uint32_t>(submission);
   state.submissions[index(submission)].call = id;
   const Passage whose = note_published(submission, call.link);
@@ -105,8 +109,9 @@ void Attempt::publish(std::uint32_t id) {
 }
 
 // Publishes within the Kafka transaction that also commits the delivery's offset.
-void Attempt::stage(LinkId topic) {
-  const SubmissionId id = simulation_.submit_again(message_of(row_.delivery), row_.entry);
+void Attempt::stage(const BoardStep& step) {
+  const LinkId topic = step.topic;
+  const SubmissionId id = simulation_.submit_again(message_of(row_.delivery), step.destination, row_.entry);
   note_published(id, topic);
   row_.entry = simulation_.state().submissions[index(id)].entry;
   simulation_.state().staged.push_back({row_.delivery, id, topic});
@@ -115,11 +120,9 @@ void Attempt::stage(LinkId topic) {
 Passage Attempt::note_published(SubmissionId id, LinkId link) {
   SubmissionRow& own = simulation_.state().submissions[index(id)];
   own.state = SubmissionState::accepted;  // only this attempt waits for the confirm
-  const PartId broker = simulation_.board().links[index(link)].server;
-  const std::uint32_t copy = ++simulation_.relayed_row(own.job, broker).publishes;
-  own.entry =
-      simulation_.note(What::published, part_id_, own.job, kNoMessage, copy, row_.entry, link_detail(link));
-  return {.job = own.job, .copy = copy};
+  const std::uint32_t copy = simulation_.count_publish(own);
+  own.entry = simulation_.note_publish(What::published, part_id_, own, copy, row_.entry, link_detail(link));
+  return simulation_.passage_of(own, copy);
 }
 
 ACKBOARD_INLINE void Attempt::on_answer(std::uint32_t id, Answer answer, const Event& event) {
@@ -142,7 +145,7 @@ ACKBOARD_INLINE void Attempt::on_answer(std::uint32_t id, Answer answer, const E
   }
   row_.kept_by = event.cause;
   if (step.link == kNoLink || is_store(step.link))
-    return fail(answer == Answer::busy ? retry_later() : params_.on_failure);
+    return fail(answer == Answer::busy ? retry_later() : settings().on_failure);
   const AfterAnswer then = answer == Answer::busy       ? step.on_409
                            : answer == Answer::mismatch ? step.on_422
                            : answer == Answer::error    ? step.on_error
@@ -161,7 +164,7 @@ void Attempt::ask_again() {
   if (row_.call != kNone) row_.kept_by = simulation_.state().calls[row_.call].entry;
   row_.call = kNone;
   if (row_.requests >= current_step().requests)
-    return current_step().on_error == AfterAnswer::go_on ? ignore_error() : fail(params_.on_failure);
+    return current_step().on_error == AfterAnswer::go_on ? ignore_error() : fail(settings().on_failure);
   schedule(std::min<Duration>(params_.retry_pause * (1U << std::min(row_.requests - 1U, 4U)),
                               params_.retry_pause * 10),
            Signal::pause_over);
@@ -193,13 +196,13 @@ void Attempt::on_connection_lost(LinkId link, EntryId cause) {
   if (!asks && !waits && !(row_.open && transaction_link() == link)) return;
   row_.phase = AttemptPhase::running;
   row_.kept_by = cause;
-  fail(params_.on_failure);
+  fail(settings().on_failure);
 }
 
 // A worker has at most one transactional store, so every `begin` has the same link. kNoLink is its own table.
 LinkId Attempt::transaction_link() const {
   const auto opens = [](const BoardStep& step) { return step.role == StepRole::opens; };
-  return std::find_if(part_.steps.begin(), part_.steps.end(), opens)->link;
+  return std::find_if(handler_->steps.begin(), handler_->steps.end(), opens)->link;
 }
 
 // Rolls back the open transaction, and cancels an unanswered request to a store. A crashed process sends

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "sim/parts/broker_run.hpp"
+#include "sim/parts/users.hpp"
 #include "sim/queues/products.hpp"
 #include "sim/queues/queue_kind.hpp"
 
@@ -31,7 +32,11 @@ void check_broker(const Board& board, PartId id, std::vector<PartKind::Complaint
   if (params.redrive_every && kind_of_queues(params).has_positions)
     complaints.push_back(
         {"redrive_every", "is not simulated for an offset broker, whose dead letters are in another topic"});
-  bool serves = false, fed = !notifiers_of(board, id).empty();
+  const auto notifies_it = [&](const Part& part) {
+    const auto* provider = std::any_cast<ConsumerParams>(&part.params);
+    return provider != nullptr && provider->notifies == board.parts[index(id)].name;
+  };
+  bool serves = false, fed = std::ranges::any_of(board.parts, notifies_it);
   for (const LinkId link : board.parts[index(id)].links) {
     serves = serves || board.links[index(link)].from == id;
     fed = fed || board.links[index(link)].to == id;
@@ -46,7 +51,7 @@ void check_broker(const Board& board, PartId id, std::vector<PartKind::Complaint
     break;
   }
   if (!fed) complaints.push_back({"", "has no publisher: add a link from a producer to it"});
-  if (fed) check_sources(board, id, complaints);
+
   if (!serves) complaints.push_back({"", "has no consumer: add a link from it to a worker"});
   if (most_messages(board.params<BrokerParams>(id)) < 1) {
     complaints.push_back({"memory", "is too small for one message; a broker holds 100,000 per GB"});
@@ -81,11 +86,11 @@ void lay_out_broker(Board& board, PartId id) {
   part.tries = part.queue_kind->has_positions ? INT64_MAX : params.tries;
   part.capacity = static_cast<std::uint64_t>(most_messages(params));
   if (params.drops_repeats_for) {
-    part.known_at = board.known++;
+    for (const RouteId route : part.routes) board.routes[index(route)].known_at = board.known++;
     board.longest_memory = std::max(board.longest_memory, *params.drops_repeats_for);
   }
   part.spares_some = !params.counts_given_back;
-  lay_out_sources(board, id);
+
   part.queue_kind->lay_out(board, id);
   if (part.queue_kind->is_timed()) {
     const Duration longest = params.backoff.empty()
@@ -126,5 +131,22 @@ const PartKind broker_part = part_kind<BrokerParams, BrokerState>({
     .on_crash = call_method<Broker, &Broker::on_crash>,
     .on_restart = call_method<Broker, &Broker::on_restart>,
 });
+
+PartDraft request_sender_of(const PartDraft& producer) {
+  static const PartKind kind = [] {
+    PartKind sender = broker_part;
+    sender.can_crash = false;
+    return sender;
+  }();
+  const auto& users = std::any_cast<const UsersParams&>(producer.params);
+  BrokerParams params;
+  params.redelivery = std::ranges::find(queue_kinds(), true, &QueueKind::is_sender) - queue_kinds().begin();
+  params.response_timeout = users.confirm_timeout;
+  params.ack_timeout = kEndless;
+  params.tries = !users.confirms || users.confirm_timeout == kEndless ? 1
+                 : users.states_publishes                             ? users.publishes
+                                                                      : INT64_MAX;
+  return {producer.name, &kind, params};
+}
 
 }  // namespace ackboard

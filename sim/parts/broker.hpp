@@ -14,6 +14,7 @@
 
 namespace ackboard {
 
+struct PartDraft;
 struct QueueKind;
 
 // What an acknowledgment does that arrives after the lease ended.
@@ -108,6 +109,7 @@ struct BrokerParams : Machine {
   bool states_tries = false;
   bool redelivers_group = false;
   bool deletes_at_read = false;
+  Duration delay{};
 };
 
 struct BrokerState {
@@ -132,10 +134,7 @@ const QueueKind& kind_of_queues(const BrokerParams& params);
 std::span<const ParamSpec> broker_params();
 Sentence lacked_by_product(const Board& board, std::size_t part, std::string_view param);
 
-// Where its messages come from (broker_sources.cpp).
-void check_sources(const Board& board, PartId broker, std::vector<PartKind::Complaint>& complaints);
-void lay_out_sources(Board& board, PartId broker);
-// The providers whose `notifies` names this broker.
-std::vector<PartId> notifiers_of(const Board& board, PartId broker);
+// The hidden broker that sends the HTTP requests of a producer, as a webhook sender does.
+PartDraft request_sender_of(const PartDraft& producer);
 
 }  // namespace ackboard

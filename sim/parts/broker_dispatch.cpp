@@ -116,7 +116,8 @@ void Broker::dispatch(QueueId id) {
   for (const LinkId link : queue.consumers) {
     if (!kind_.is_read) break;
     LinkRow& row = link_row(link);
-    row.reads = row.outstanding < simulation_.board().links[index(link)].reads_below;
+    const Link& over = simulation_.board().links[index(link)];
+    row.reads = (over.shares_polls ? polled_by(over) : row.outstanding) < over.reads_below;
   }
   if (kind_.reader_of == nullptr) {
     while (ReadySet* const ready = next_ready(id)) {
@@ -139,6 +140,44 @@ void Broker::dispatch(QueueId id) {
   }
 }
 
+// The deliveries that the link's client holds from all the queues that it polls.
+[[gnu::noinline]] std::uint32_t Broker::polled_by(const Link& link) const {
+  std::uint32_t held = 0;
+  for (const LinkId id : simulation_.board().parts[index(link.client)].input_links()) {
+    const LinkRow& row = simulation_.state().links[index(id)];
+    if (simulation_.board().links[index(id)].shares_polls && row.client_up) held += row.outstanding;
+  }
+  return held;
+}
+
+[[gnu::noinline]] void Broker::serve_polls(Simulation& simulation, PartId consumer) {
+  const std::span<const LinkId> inputs = simulation.board().parts[index(consumer)].input_links();
+  std::uint16_t& next = simulation.part_state<ConsumerState>(consumer).next_polled;
+  for (std::size_t at = next, tried = 0; tried < inputs.size(); ++tried) {
+    const LinkId id = inputs[at];
+    const Link& link = simulation.board().links[index(id)];
+    at = (at + 1) % inputs.size();
+    if (!link.shares_polls || !Broker(simulation, link.server).answer_poll(id)) continue;
+    next = static_cast<std::uint16_t>(at);
+    tried = SIZE_MAX;  // every queue gets another turn
+  }
+}
+
+// Returns whether the poll has taken anything from the link's queue.
+bool Broker::answer_poll(LinkId id) {
+  const Link& link = simulation_.board().links[index(id)];
+  link_row(id).reads = polled_by(link) < link.reads_below;
+  if (!is_up() || state_.dispatch_pending || !has_room(id) || next_ready(link.queue) == nullptr) return false;
+  if (params_.message_groups) {
+    send_batch(id, link.queue);
+    return true;
+  }
+  for (std::int64_t left = link.settings.batch; left > 0 && has_room(id); --left) {
+    if (ReadySet* const ready = next_ready(link.queue)) send(id, simulation_.state().places[ready->first()]);
+  }
+  return true;
+}
+
 // A webhook sender uses up an attempt even if no endpoint is reachable.
 [[gnu::noinline]] void Broker::send_to_nobody(QueueId id) {
   while (ReadySet* const ready = next_ready(id))
@@ -151,8 +190,8 @@ void Broker::send_batch(LinkId link, QueueId queue) {
   constexpr std::int64_t kMostPerReceive = 10;  // SQS MaxNumberOfMessages
   const Link& over = simulation_.board().links[index(link)];
   const auto& client = simulation_.params<ConsumerParams>(over.client);
-  std::int64_t left = client.batch;
-  if (kind_.is_read && !params_.pushes && over.prefetch > client.workers * client.batch)
+  std::int64_t left = over.settings.batch;
+  if (kind_.is_read && !params_.pushes && over.prefetch > client.workers * over.settings.batch)
     left = std::max(left, std::min<std::int64_t>(over.prefetch, kMostPerReceive));
   // Pub/Sub's clients handle a key's messages in turn, which several simulated workers would not do.
   if (params_.redelivers_group && client.workers == 1) left = over.prefetch;
@@ -184,7 +223,9 @@ ACKBOARD_INLINE LinkId Broker::next_consumer_with_room(QueueId queue) {
 
 ACKBOARD_INLINE bool Broker::has_room(LinkId link) const {
   const LinkRow& row = simulation_.state().links[index(link)];
-  if (row.outstanding >= simulation_.board().links[index(link)].prefetch) return false;
+  const Link& over = simulation_.board().links[index(link)];
+  if (row.outstanding >= over.prefetch) return false;
+  if (over.shares_polls && !over.settings.prefetch && polled_by(over) >= over.prefetch) return false;
   // Nothing is handed to a consumer that reads and is down; a broker that pushes does so until it has learned
   // of it.
   const bool is_there = !kind_.is_read || (row.client_up && row.client_session == row.server_session);

@@ -59,11 +59,11 @@ bool may_be_refused(const Board& board, std::size_t part) {
   return std::any_of(links.begin(), links.end(), [&](LinkId id) {
     const Link& link = board.links[index(id)];
     if (link.talk != Talk::consuming) return false;
-    const std::vector<BoardStep>& steps = board.parts[index(link.client)].steps;
-    const bool calls = std::any_of(steps.begin(), steps.end(),
-                                   [](const BoardStep& step) { return step.kind->role == StepRole::calls; });
+    const bool calls =
+        std::ranges::any_of(board.steps_of(board.parts[index(link.client)]),
+                            [](const BoardStep& step) { return step.role == StepRole::calls; });
     const auto& params = board.params<ConsumerParams>(link.client);
-    return calls || params.on_failure == OnFailure::refuse || params.gives_up_after;
+    return calls || link.settings.on_failure == OnFailure::refuse || params.gives_up_after;
   });
 }
 
@@ -101,7 +101,8 @@ Sentence needs_who_reads_a_topic(const Board& board, std::size_t part) {
     const Link& link = board.links[index(id)];
     const Part& client = board.parts[index(link.client)];
     if (link.talk != Talk::publishing || client.role != Role::consumer) continue;
-    if (!board.links[index(client.links.front())].has_positions) continue;
+    const auto has_positions = [&board](LinkId input) { return board.links[index(input)].has_positions; };
+    if (std::ranges::none_of(client.input_links(), has_positions)) continue;
     has = true;
     if (!board.params<ConsumerParams>(link.client).handler_commits())
       return {
@@ -232,6 +233,15 @@ void add_product_quirks(std::vector<ParamSpec>& all) {
 
 // What a queue does with messages of its own accord.
 void add_limit_params(std::vector<ParamSpec>& all) {
+  all.push_back(param<BrokerParams, &BrokerParams::delay>(
+      {.name = "delay",
+       .type = ParamType::duration,
+       .standard = Duration{0s},
+       .least = Duration::zero(),
+       .most = kLongestDuration,
+       .meaning = "How long the broker holds a stored message before it joins the end of its queue (SQS "
+                  "DelaySeconds). The `delay` of a `publish` step wins.",
+       .source = "no delay unless the publisher or the queue asks for one"}));
   all.push_back(param<BrokerParams, &BrokerParams::ack_timeout>(
       {.name = "ack_timeout",
        .type = ParamType::duration,

@@ -3,6 +3,16 @@
 #include "sim/parts/consumer.hpp"
 
 namespace ackboard {
+namespace {
+
+// Whether `one` joined its queue before `other`. A delayed message joins it after some that were stored
+// later.
+bool is_older(const Simulation& simulation, MessageId one, MessageId other) {
+  if (simulation.board().longest_delay == 0s) return one < other;
+  return simulation.state().messages[index(one)].place < simulation.state().messages[index(other)].place;
+}
+
+}  // namespace
 
 ACKBOARD_INLINE void Broker::on_acknowledgment(const Event& event) {
   const DeliveryId delivery{event.subject};
@@ -43,6 +53,8 @@ ACKBOARD_INLINE void Broker::on_acknowledgment(const Event& event) {
   const bool keeps_place = kind == AcknowledgmentAux::keeps_place || kind == AcknowledgmentAux::settles_all;
   if (!keeps_place) --link.outstanding;
   const QueueId queue = message_row(row.message).queue;
+  if (const Link& over = simulation_.board().links[index(row.link)]; over.shares_polls) [[unlikely]]
+    serve_polls(simulation_, over.client);
   if (has_ready(queue) && is_up() && !state_.dispatch_pending) dispatch(queue);
 }
 
@@ -58,10 +70,10 @@ std::uint32_t Broker::settle_up_to(DeliveryId last, EntryId cause) {
     const DeliveryId id{at};
     const DeliveryRow& each = delivery_row(id);
     at = each.next;
-    const bool is_before =
-        is_of_all
-            ? message_row(each.message).queue == message_row(row.message).queue && each.message <= row.message
-            : each.link == row.link && each.session == row.session && each.tag <= row.tag;
+    const bool is_before = is_of_all
+                               ? message_row(each.message).queue == message_row(row.message).queue &&
+                                     !is_older(simulation_, row.message, each.message)
+                               : each.link == row.link && each.session == row.session && each.tag <= row.tag;
     if (!is_before || (names_each && each.in_batch != InBatch::to_acknowledge)) continue;
     ++settled;
     id == last ? settle(id, cause) : settle(id, each.entry, cause);
@@ -141,8 +153,8 @@ void Broker::end_transaction(DeliveryId delivery, bool commits, EntryId cause) {
     if (commits) {
       Broker(simulation_, link.server).accept(row.submission);
     } else {
-      simulation_.note(What::publish_lost, link.client, submission.job, kNoMessage, submission.publishes,
-                       submission.entry == kNoEntry ? cause : submission.entry);
+      simulation_.note_publish(What::publish_lost, link.client, submission, submission.publishes,
+                               submission.entry == kNoEntry ? cause : submission.entry);
     }
   }
 }
@@ -218,7 +230,8 @@ void Broker::drop_what_is_too_much(QueueId queue) {
     const DeliveryId held = counts_held ? oldest_unsettled(queue) : kNoDelivery;
     ReadySet* const waiting = first_ready(queue);
     MessageId message = waiting == nullptr ? kNoMessage : simulation_.state().places[waiting->first()];
-    if (held != kNoDelivery && delivery_row(held).message < message) {
+    if (held != kNoDelivery &&
+        (message == kNoMessage || is_older(simulation_, delivery_row(held).message, message))) {
       message = delivery_row(held).message;
       unlink_unsettled(held);
       delivery_row(held).broker_side = BrokerSide::expired;
@@ -233,8 +246,9 @@ DeliveryId Broker::oldest_unsettled(QueueId queue) {
   DeliveryId oldest = kNoDelivery;
   for (std::uint32_t at = state_.oldest; at != kNone; at = delivery_row(DeliveryId{at}).next) {
     const DeliveryRow& row = delivery_row(DeliveryId{at});
-    const bool is_older = oldest == kNoDelivery || row.message < delivery_row(oldest).message;
-    if (is_older && message_row(row.message).queue == queue) oldest = DeliveryId{at};
+    const bool is_first =
+        oldest == kNoDelivery || is_older(simulation_, row.message, delivery_row(oldest).message);
+    if (is_first && message_row(row.message).queue == queue) oldest = DeliveryId{at};
   }
   return oldest;
 }
@@ -255,8 +269,7 @@ void Broker::hold_again(MessageId message, EntryId cause) {
   row.entry = cause;
   delivery_row(row.latest).broker_side = BrokerSide::unsettled;
   link_unsettled(row.latest);
-  ++state_.held;
-  if (++counters().held > counters().held_peak) counters().held_peak = counters().held;
+  count_held();
 }
 
 ACKBOARD_INLINE void Broker::link_unsettled(DeliveryId delivery) {

@@ -41,6 +41,8 @@ ACKBOARD_INLINE void Broker::on_event(const Event& event) {
       return kind_.on_event(*this, event);
     case Signal::message_expires:
       return on_expiry(MessageId{event.subject});
+    case Signal::delay_over:
+      return end_delay(MessageId{event.subject});
     case Signal::dead_letters_back:
       return take_dead_letters_back(event);
     case Signal::dispatch:
@@ -51,7 +53,7 @@ ACKBOARD_INLINE void Broker::on_event(const Event& event) {
   }
 }
 
-// Each queue has a copy of every message.
+// Each queue that takes the route gets a copy of the message.
 ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
   State& state = simulation_.state();
   const LinkRow& row = link_row(event.link);
@@ -59,17 +61,23 @@ ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
   SubmissionRow& published = state.submissions[event.subject];
   const JobId job = published.job;
   if (!row.server_up || event.session != row.server_session) {
-    simulation_.note(What::publish_lost, part_id_, job, kNoMessage, event.number, event.cause);
+    simulation_.note_publish(What::publish_lost, part_id_, published, event.number, event.cause);
     return;
   }
   const auto answer_with = [&](What what) {
-    const bool is_returned = what == What::unrouted &&
-                             (producer_of(simulation_.board(), job).mandatory || !kind_.confirms_unrouted);
+    const Board& board = simulation_.board();
+    const auto is_mandatory = [&] {
+      const PartId sender = board.links[index(event.link)].client;
+      return board.parts[index(sender)].follows != kNoPart ? board.params<UsersParams>(sender).mandatory
+                                                           : producer_of(board, job).mandatory;
+    };
+    const bool is_returned = what == What::unrouted && (is_mandatory() || !kind_.confirms_unrouted);
     const bool is_awaited = is_returned || simulation_.board().links[index(event.link)].confirms;
-    const EntryId why = simulation_.note(what, part_id_, job, kNoMessage, event.number, event.cause);
+    const EntryId why = simulation_.note_publish(what, part_id_, published, event.number, event.cause);
     if (is_awaited) answer(event, what == What::refused || is_returned, why);
   };
-  Time* const first = first_like(submission, simulation_.board().links[index(event.link)].client);
+  const Route& route = simulation_.board().route_of(published.destination);
+  Time* const first = first_like(published, route, simulation_.board().links[index(event.link)].client);
   const bool is_known =
       first != nullptr && *first != kNever && simulation_.now() < later(*first, *params_.drops_repeats_for);
   const std::uint16_t process = process_of_publisher(event);
@@ -77,7 +85,7 @@ ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
   if (is_known || is_retry) return answer_with(What::ignored);
   if (simulation_.asks(Question::routing, part_id_) && has_no_queue(event))
     return answer_with(What::unrouted);
-  if (is_full()) return answer_with(What::refused);
+  if (is_full(route)) return answer_with(What::refused);
   if (first != nullptr) *first = simulation_.now();
   if (params_.drops_retries) published.stored_by = process;
   const EntryId stored = take_in(submission, published, event.cause);
@@ -87,9 +95,15 @@ ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
 
 ACKBOARD_INLINE EntryId Broker::take_in(SubmissionId submission, const SubmissionRow& published,
                                         EntryId cause) {
-  ++stored_of(published.job);
+  const Destination& destination = simulation_.board().destinations[index(published.destination)];
+  const Route& route = simulation_.board().routes[index(destination.route)];
+  const std::uint32_t copy = ++(route.is_entry() ? simulation_.state().jobs[index(published.job)].stored
+                                                 : simulation_.relayed_row(published.job, route).stored);
+  if (route.takers.empty()) [[unlikely]]
+    return simulation_.note_publish(What::not_subscribed, part_id_, published, copy, cause);
   EntryId stored = kNoEntry;
-  for (const QueueId queue : part_.queues) stored = store(submission, published, queue, cause);
+  for (const Route::Taker& taker : route.takers)
+    stored = store(submission, destination, taker.queue, copy, cause);
   return stored;
 }
 
@@ -109,7 +123,8 @@ bool Broker::has_no_queue(const Event& publish) {
                          0,
                          simulation_.state().submissions[publish.subject].job,
                          publish.number,
-                         0};
+                         0,
+                         simulation_.route_of(simulation_.state().submissions[publish.subject])};
   return simulation_.hit(point).hits;
 }
 
@@ -120,10 +135,11 @@ std::uint16_t Broker::process_of_publisher(const Event& publish) const {
   return static_cast<std::uint16_t>(simulation_.state().parts[index(publisher)].crashes + 1);
 }
 
-ACKBOARD_INLINE bool Broker::is_full() const {
-  if (state_.held + part_.queues.size() > part_.capacity) return true;
+ACKBOARD_INLINE bool Broker::is_full(const Route& route) const {
+  if (state_.held + route.takers.size() > part_.capacity) return true;
   if (!params_.length_limit || params_.overflow != Overflow::refuses) return false;
-  return std::any_of(part_.queues.begin(), part_.queues.end(), [this](QueueId queue) {
+  return std::ranges::any_of(route.takers, [this](const Route::Taker& taker) {
+    const QueueId queue = taker.queue;
     const std::int64_t others = kind_.is_timed() ? unsettled_of(queue) : -room_at_consumers(queue);
     return waiting_in(queue) + others >= *params_.length_limit + params_.overshoot;
   });
@@ -131,14 +147,15 @@ ACKBOARD_INLINE bool Broker::is_full() const {
 
 // When the first publish was stored that this one repeats, and from which its window counts; nullptr: the
 // broker compares nothing, or the user asked again with another id or amount.
-Time* Broker::first_like(SubmissionId id, PartId publisher) {
+Time* Broker::first_like(const SubmissionRow& row, const Route& route, PartId publisher) {
   if (!params_.drops_repeats_for) return nullptr;
-  State& state = simulation_.state();
-  const SubmissionRow& row = state.submissions[index(id)];
   const bool by_content = params_.known_by == KnownBy::content;
   if ((by_content ? row.amount : row.identity) != 0) return nullptr;
   const bool is_alike = by_content && producer_of(simulation_.board(), row.job).content == Content::alike;
-  return &known_row(is_alike ? simulation_.board().parts[index(publisher)].first_job : row.job);
+  if (!is_alike) return &known_row(row.job, route);
+  const Board& board = simulation_.board();
+  const Part& sender = board.parts[index(publisher)];
+  return &known_row(board.has_services ? board.users_of(row.job).first_job : sender.first_job, route);
 }
 
 void Broker::on_restart(EntryId cause) {
@@ -150,25 +167,27 @@ void Broker::on_restart(EntryId cause) {
       if (row.broker == part_id_ && is_too_old(row)) on_expiry(MessageId{static_cast<std::uint32_t>(at)});
     }
   }
-  if (!params_.drops_repeats_for || !params_.forgets_settled) return;
-  std::vector<bool> is_held(state.jobs.size(), false);
-  for (const MessageRow& row : state.messages) {
-    const bool is_here = row.state == MessageState::ready || row.state == MessageState::unsettled;
-    if (is_here && row.broker == part_id_) is_held[index(row.job)] = true;
-  }
-  for (std::size_t job = 0; job < is_held.size(); ++job) {
-    if (!is_held[job]) known_row(JobId{static_cast<std::uint32_t>(job)}) = kNever;
+  if (params_.drops_repeats_for && params_.forgets_settled) forget_settled_publishes();
+}
+
+void Broker::forget_settled_publishes() {
+  const State& state = simulation_.state();
+  for (const RouteId route : part_.routes) {
+    std::vector<bool> is_held(state.jobs.size(), false);
+    for (const MessageRow& row : state.messages) {
+      if (row.is_held() && row.route == route) is_held[index(row.job)] = true;
+    }
+    for (std::size_t job = 0; job < is_held.size(); ++job) {
+      if (!is_held[job])
+        known_row(JobId{static_cast<std::uint32_t>(job)}, simulation_.board().routes[index(route)]) = kNever;
+    }
   }
 }
 
-std::uint32_t& Broker::stored_of(JobId job) {
-  return part_.origin == part_id_ ? simulation_.state().jobs[index(job)].stored
-                                  : simulation_.relayed_row(job, part_id_).stored;
-}
-
-ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, const SubmissionRow& published, QueueId queue,
-                                      EntryId cause) {
+ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, const Destination& destination, QueueId queue,
+                                      std::uint32_t copy, EntryId cause) {
   State& state = simulation_.state();
+  const SubmissionRow& published = state.submissions[index(submission)];
   const MessageId message{static_cast<std::uint32_t>(state.messages.size())};
   MessageRow& row = state.messages.emplace_back();
   row.submission = submission;
@@ -176,17 +195,47 @@ ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, const SubmissionR
   row.identity = published.identity;
   row.broker = part_id_;
   row.queue = queue;
-  row.copy = stored_of(row.job);
-  row.place = static_cast<std::uint32_t>(state.places.size());
-  state.places.push_back(message);
-  row.entry = note(What::stored, message, 0, cause);
+  row.route = destination.route;
+  row.copy = copy;
+  const EntryId stored = row.entry = note(What::stored, message, 0, cause);
+  count_held();
+  destination.delay == Duration::zero() ? join_queue(message) : hold_back(message, destination.delay);
+  return stored;
+}
+
+[[gnu::noinline]] void Broker::hold_back(MessageId message, Duration delay) {
+  MessageRow& row = message_row(message);
+  row.state = MessageState::delayed;
+  row.place =
+      static_cast<std::uint32_t>(simulation_.state().places.size());  // so that no later place is dropped
+  row.entry = note(What::delayed, message, 0, row.entry);
+  simulation_.schedule(
+      delay,
+      {.part = part_id_, .signal = Signal::delay_over, .subject = static_cast<std::uint32_t>(message)});
+}
+
+// The delay runs on while the broker is down.
+[[gnu::noinline]] void Broker::end_delay(MessageId message) {
+  if (index(message) < simulation_.state().messages.first()) return;  // a crash has lost it
+  MessageRow& row = message_row(message);
+  if (row.state != MessageState::delayed) return;
+  row.state = MessageState::ready;
+  row.entry = note(What::delay_ended, message, 0, row.entry);
+  join_queue(message);
+  dispatch_after_this_instant();
+}
+
+ACKBOARD_INLINE void Broker::join_queue(MessageId message) {
+  MessageRow& row = message_row(message);
+  const QueueId queue = row.queue;
+  row.place = static_cast<std::uint32_t>(simulation_.state().places.size());
+  simulation_.state().places.push_back(message);
   std::uint32_t partition = queue_row(queue).partitions - 1;
   if (params_.message_groups)
     partition = (ordering_key(simulation_.board(), row.job) - 1) % queue_row(queue).partitions;
   if (kind_.partition_of != nullptr) partition = kind_.partition_of(*this, row);
   row.partition = static_cast<std::uint8_t>(partition);
   begin_to_wait(message);
-  return row.entry;
 }
 
 constexpr Duration kKeptForLong = 24h;
@@ -210,8 +259,6 @@ ACKBOARD_INLINE void Broker::begin_to_wait(MessageId message) {
                                                    .signal = Signal::message_expires,
                                                    .subject = static_cast<std::uint32_t>(message)});
   }
-  ++state_.held;
-  if (++counters().held > counters().held_peak) counters().held_peak = counters().held;
 }
 
 // The confirm, or the refusal, of a publish.
@@ -223,7 +270,7 @@ ACKBOARD_INLINE void Broker::answer(const Event& publish, bool refused, EntryId 
                     .subject = publish.subject,
                     .number = publish.number};
   simulation_.send(Crossing::confirm, event, cause, [&] {
-    return Passage{.job = simulation_.state().submissions[publish.subject].job, .copy = publish.number};
+    return simulation_.passage_of(simulation_.state().submissions[publish.subject], publish.number);
   });
 }
 
@@ -237,8 +284,12 @@ void Broker::return_all_deliveries(EntryId cause) {
 // Messages published without confirms may not have come to its disk, so none of them outlives a crash.
 bool Broker::outlives_crash(const MessageRow& row) const {
   if (params_.outlives_crash == OutlivesCrash::nothing) return false;
-  if (part_.origin != part_id_) return !simulation_.state().submissions[index(row.submission)].lacks_confirm;
-  const UsersParams& producer = producer_of(simulation_.board(), row.job);
+  const Board& board = simulation_.board();
+  const SubmissionRow& submission = simulation_.state().submissions[index(row.submission)];
+  const PartId publisher = board.destinations[index(submission.destination)].producer;
+  if (publisher == kNoPart && !board.routes[index(row.route)].is_entry()) return !submission.lacks_confirm;
+  const UsersParams& producer =
+      publisher == kNoPart ? producer_of(board, row.job) : board.params<UsersParams>(publisher);
   return producer.confirms && (producer.persistent || params_.outlives_crash == OutlivesCrash::confirmed);
 }
 
@@ -258,6 +309,7 @@ void Broker::forget_acknowledgments(EntryId cause) {
       continue;
     row.entry = note(What::reopened, message, row.deliveries, cause);
     row.state = MessageState::ready;
+    count_held();
     begin_to_wait(message);
   }
 }
@@ -301,6 +353,7 @@ void Broker::take_dead_letters_back(const Event& event) {
     row.spared = row.deliveries;
     row.state = MessageState::ready;
     take_new_place(row);
+    count_held();
     begin_to_wait(message);
   }
   dispatch();
@@ -311,14 +364,15 @@ void Broker::forget_unconfirmed_messages(EntryId cause) {
   for (std::size_t at = state.messages.first(); at < state.messages.size(); ++at) {
     const MessageId message{static_cast<std::uint32_t>(at)};
     MessageRow& row = state.messages[at];
-    const bool held = row.state == MessageState::ready || row.state == MessageState::unsettled;
-    if (row.broker != part_id_ || !held || outlives_crash(row)) continue;
+    if (row.broker != part_id_ || !row.is_held() || outlives_crash(row)) continue;
     if (row.state == MessageState::ready) ready_of(row).erase(row.place);
     if (row.state == MessageState::unsettled) {
       unlink_unsettled(row.latest);
       delivery_row(row.latest).broker_side = BrokerSide::returned;
     }
-    if (params_.drops_repeats_for) known_row(row.job) = kNever;  // or it would never come again
+    if (params_.drops_repeats_for)
+      known_row(row.job, simulation_.board().routes[index(row.route)]) =
+          kNever;  // or it would never come again
     state.submissions[index(row.submission)].stored_by = 0;
     row.state = MessageState::lost_in_crash;
     row.entry = note(What::lost_in_crash, message, 0, cause);

@@ -54,6 +54,10 @@ class Broker {
   void dispatch_soon(Duration after = Duration::zero());
   // Stores a message that crosses no link. This works even while the broker is down.
   void accept(SubmissionId submission);
+  // Lets a consumer that polls several queues read from them in turn, while it has a free thread.
+  static void serve_polls(Simulation& simulation, PartId consumer);
+  // Of the sender of a producer's requests: that producer. Otherwise kNoPart.
+  [[nodiscard]] PartId requester() const { return part_.requester; }
   // The last trace entry of the attempt that handles the delivery, or of its pending request.
   [[nodiscard]] EntryId progress_of(DeliveryId delivery) const;
   // `with`: the acknowledgment of another one, which stands for this one too.
@@ -83,20 +87,28 @@ class Broker {
   EntryId take_in(SubmissionId submission, const SubmissionRow& published, EntryId cause);
   bool has_no_queue(const Event& publish);
   [[nodiscard]] std::uint16_t process_of_publisher(const Event& publish) const;
-  [[nodiscard]] bool is_full() const;
-  Time* first_like(SubmissionId submission, PartId publisher);
-  Time& known_row(JobId job) {
-    return simulation_.state().known[index(job) * simulation_.board().known + part_.known_at];
+  [[nodiscard]] bool is_full(const Route& route) const;
+  Time* first_like(const SubmissionRow& row, const Route& route, PartId publisher);
+  Time& known_row(JobId job, const Route& route) {
+    return simulation_.state().known[index(job) * simulation_.board().known + route.known_at];
   }
-  std::uint32_t& stored_of(JobId job);
+  void forget_settled_publishes();
   [[nodiscard]] bool outlives_crash(const MessageRow& row) const;
-  EntryId store(SubmissionId submission, const SubmissionRow& published, QueueId queue, EntryId cause);
+  EntryId store(SubmissionId submission, const Destination& destination, QueueId queue, std::uint32_t copy,
+                EntryId cause);
+  void join_queue(MessageId message);
+  void hold_back(MessageId message, Duration delay);
+  void end_delay(MessageId message);
   void answer(const Event& publish, bool refused, EntryId cause);
   void forget_unconfirmed_messages(EntryId cause);
   void forget_acknowledgments(EntryId cause);
   void take_dead_letters_back(const Event& event);
   void schedule_redrive();
   void begin_to_wait(MessageId message);
+  void count_held() {
+    ++state_.held;
+    if (++counters().held > counters().held_peak) counters().held_peak = counters().held;
+  }
   void end_transaction(DeliveryId delivery, bool commits, EntryId cause);
 
   // Handing out (broker_dispatch.cpp).
@@ -119,6 +131,8 @@ class Broker {
   void dispatch(QueueId queue);
   LinkId next_consumer_with_room(QueueId queue);
   [[nodiscard]] bool has_room(LinkId link) const;
+  [[nodiscard]] std::uint32_t polled_by(const Link& link) const;
+  bool answer_poll(LinkId link);
   void send(LinkId link, MessageId message);
 
   // Settling and giving back (broker_return.cpp).

@@ -1,37 +1,22 @@
-// A process that runs a handler. Three types share the work, and each lives for one event:
+// A process that runs handlers. They share its threads and one buffer. Three types share the work, and each
+// lives for one event:
 //
 //   Consumer      receives the events, and assigns deliveries and batches to its workers
 //   Attempt       runs the handler's steps for one delivery (attempt.hpp)
-//   Subscription  buffers deliveries and settles them with the broker (subscription.hpp)
+//   Subscription  receives the deliveries of one queue and settles them (subscription.hpp)
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <utility>
 
+#include "sim/client_settings.hpp"
 #include "sim/parts/machine.hpp"
 #include "sim/queues/partitions.hpp"
 #include "sim/stores/called.hpp"
 
 namespace ackboard {
-
-enum class OnConnectionLoss : std::uint8_t {
-  stop,            // drops what it holds
-  finish,          // goes on working on what it holds, and its acknowledgments settle nothing
-  finish_running,  // drops its buffer, and finishes the handlers and batches that have begun
-};
-
-// What becomes of a delivery whose handler failed.
-enum class OnFailure : std::uint8_t {
-  requeue,  // given back, to be delivered again
-  refuse,   // given back for good: to the dead-letter queue, or dropped
-  ack,      // acknowledged all the same
-  leave,    // neither: it comes back when its lease ends, or its connection
-  crash,    // the process dies with it
-};
-
-// What a handler with a partial batch response does with the messages after a failed one.
-enum class RestOfBatch : std::uint8_t { handle, report, omit };
 
 // Whose leases a consumer renews.
 enum class Renews : std::uint8_t {
@@ -39,48 +24,28 @@ enum class Renews : std::uint8_t {
   running,  // only of what its handler works on
 };
 
-// Which offset a consumer commits when a handler acknowledges.
-enum class Commits : std::uint8_t {
-  own_offset,   // that of the delivery, which covers all earlier ones
-  lowest_open,  // none beyond a message that is still in progress
-};
-
-struct ConsumerParams : Machine, StoreParams, CalledParams {
+// Its ClientSettings are those of its first link from a broker. A run reads them from each link.
+struct ConsumerParams : Machine, StoreParams, CalledParams, ClientSettings {
   std::int64_t replicas = 1;
   std::int64_t workers = 1;
   bool blocks_connection = false;
   std::optional<std::int64_t> gives_up_after;  // not set: never
-  std::optional<std::int64_t>
-      prefetch;  // not set: unlimited on a connection broker, as much as its workers take on a lease broker
-  std::int64_t batch = 1;
-  bool lists_failures = false;
   Handler handler, on_giving_up;
-  OnConnectionLoss on_connection_loss = OnConnectionLoss::finish_running;
+  std::vector<NamedHandler> handlers;  // if not empty, they replace those two
+  bool states_handler = false;
+  std::string topic;          // of the events of a provider that notifies
   bool resubscribes = false;  // after the broker has cancelled its subscription
   std::int64_t reconnect_round_trips = 6;
-  OnFailure on_failure = OnFailure::requeue;
   bool states_on_failure = false;  // else the clients of its broker's product may have another one
-  Duration requeue_after{};
-  std::int64_t ack_every = 1;
-  // Positions, with its step `ack`. Else the client library does so, whatever becomes of the handler.
-  [[nodiscard]] bool handler_commits() const { return !commit_every && !auto_ack; }
-  std::optional<Duration> commit_every;  // not set: the handler commits
-  bool auto_ack = false;
   Duration poll_timeout = 5min;
-  std::optional<Duration> renew_every;  // not set: never
   Renews renews = Renews::held;
   Duration retry_pause = 500ms;
-  std::optional<Duration> max_renewal;  // not set: as the clients of its broker's product have it
-  Commits commits = Commits::own_offset;
   std::optional<std::int64_t> runtime;  // a worker's `product`
   std::optional<Duration> timeout;
   Survives outlives_crash = Survives::everything;
   bool states_batch = false;
   bool states_workers = false;
-  bool puts_back = false;  // its broker has `deletes_at_read`
   std::optional<std::int64_t> stated_rest_of_batch;
-  RestOfBatch rest_of_batch = RestOfBatch::handle;  // set by adapt_consumer()
-  std::optional<bool> acks_on_crash;                // not set: the default of its broker's product
 };
 
 // What an acknowledgment event means to the broker.
@@ -99,22 +64,13 @@ struct ConsumerState {
   std::uint32_t first_buffered, last_buffered;  // deliveries
   std::uint32_t first_free;                     // attempt rows
   bool batch_pending;                           // what comes at this instant is still coming
-  bool renewal_pending;
-  Time last_sent;  // where a handler blocks its connections
-  // Acknowledged since an acknowledgment or a position was last sent, where one stands for several, and the
-  // last.
-  std::uint32_t kept, last_kept;
-  // In a group:
-  bool commit_pending;
-  bool settles_batch;  // one position stands for all of it
-  bool gives_up;       // what changes hands, as soon as nothing runs
-  EntryId gives_up_for;
-  void hash(StateHasher& to) const {
-    to.add(kept, gives_up, to.history(last_sent - kStart));
-    to.add_delivery(kept > 0 ? last_kept : kNone);
-  }
+  bool settles_batch;                           // one position stands for all of it
+  std::uint16_t links_giving_up;                // see LinkRow::gives_up; no delivery starts meanwhile
+  std::uint16_t next_polled;                    // of its inputs; see Link::shares_polls
+  Time last_sent;                               // where a handler blocks its connections
+  void hash(StateHasher& to) const { to.add(next_polled, to.history(last_sent - kStart)); }
 };
-static_assert(sizeof(ConsumerState) == 40);
+static_assert(sizeof(ConsumerState) == 32);
 
 // The rows and parameters of one consumer.
 class ConsumerContext {
@@ -123,9 +79,9 @@ class ConsumerContext {
       : simulation_(simulation),
         part_(*simulation.view(part).part),
         part_id_(part),
-        link_id_(simulation.view(part).first_link_id),
+
         asked_(simulation.asked_at(part)),
-        link_(*simulation.view(part).first_link),
+
         params_(simulation.params<ConsumerParams>(part)),
         state_(simulation.part_state<ConsumerState>(part)) {}
   // The default copy reads 16 bytes at once, which stalls the processor because the fields were just written.
@@ -134,9 +90,9 @@ class ConsumerContext {
       : simulation_(other.simulation_),
         part_(other.part_),
         part_id_(other.part_id_),
-        link_id_(other.link_id_),
+
         asked_(other.asked_),
-        link_(other.link_),
+
         params_(other.params_),
         state_(other.state_) {}
 
@@ -151,7 +107,40 @@ class ConsumerContext {
     return simulation_.state().messages[index(delivery_row(delivery).message)];
   }
   LinkRow& link_row(LinkId link) { return simulation_.state().links[index(link)]; }
-  [[nodiscard]] bool takes_batches() const { return params_.batch > 1; }
+  [[nodiscard]] const Link& link_at(LinkId link) const { return simulation_.board().links[index(link)]; }
+  const Link& link_of(std::uint32_t delivery) { return link_at(delivery_row(delivery).link); }
+  [[nodiscard]] const BoardHandler& handler_of(const AttemptRow& row) const {
+    return simulation_.view(part_id_).handlers[row.handler];
+  }
+  // Starts the buffered deliveries in an event of its own, which waits if the process is frozen.
+  void start_soon() {
+    state_.batch_pending = true;
+    simulation_.schedule(Duration::zero(), {.part = part_id_, .signal = Signal::batch_due});
+  }
+  // Takes the deliveries that `which` selects out of the buffer, and passes each one to `take`.
+  template <class Which, class Take>
+  void take_from_buffer(Which which, Take take) {
+    std::uint32_t at = std::exchange(state_.first_buffered, kNone);
+    while (at != kNone) {
+      const std::uint32_t delivery = std::exchange(at, delivery_row(at).next_buffered);
+      which(delivery) ? take(delivery) : buffer(delivery);
+    }
+  }
+  void buffer(std::uint32_t delivery) {
+    delivery_row(delivery).next_buffered = kNone;
+    (state_.first_buffered == kNone ? state_.first_buffered
+                                    : delivery_row(state_.last_buffered).next_buffered) = delivery;
+    state_.last_buffered = delivery;
+  }
+  void drop(std::uint32_t delivery, EntryId cause) {
+    DeliveryRow& row = delivery_row(delivery);
+    row.client_side = ClientSide::lost;
+    row.entry = simulation_.note_of(What::discarded, part_id_, delivery, cause);
+  }
+  // Drops the rest of a batch.
+  void drop_from(std::uint32_t first, EntryId cause) {
+    for (std::uint32_t at = first; at != kNone; at = delivery_row(at).next_buffered) drop(at, cause);
+  }
   // True if the broker has closed the connection for missed heartbeats, and the client does not know yet.
   bool is_given_up(LinkId link) {
     const LinkRow& row = link_row(link);
@@ -162,9 +151,9 @@ class ConsumerContext {
   Simulation& simulation_;
   const Part& part_;
   const PartId part_id_;
-  const LinkId link_id_;   // to the broker that it consumes from
+
   const Questions asked_;  // the fault hooks that are active at this part
-  const Link& link_;
+
   const ConsumerParams& params_;
   ConsumerState& state_;
 };
@@ -178,8 +167,8 @@ class Consumer : public ConsumerContext {
   static void handle(Simulation& simulation, PartId part, const Event& event);  // PartKind::on_event
   void on_connection(LinkId link, bool up, EntryId cause);
   void on_crash(EntryId cause);
-  // Deliveries that it holds, waiting or running.
-  [[nodiscard]] std::uint32_t held();
+  // The deliveries of that link that it holds, waiting or running.
+  [[nodiscard]] std::uint32_t held(LinkId link);
 
   // An Attempt calls this after it has ended. It frees the worker and starts the next deliveries.
   void on_attempt_ended(std::uint32_t attempt, bool fails_batch);
@@ -191,9 +180,12 @@ class Consumer : public ConsumerContext {
   void take_batch(std::uint32_t attempt);
   void go_on_with_batch(std::uint32_t attempt);
   void end_batch(std::uint32_t attempt, bool has_failed);
-  void drop_what_it_holds(EntryId cause);
-  void drop_all_but_running(EntryId cause);
-  void drop_buffer(EntryId cause);
+  void on_input_lost(LinkId connection, EntryId cause);
+  // These concern the deliveries of one connection, or with kNoLink of all.
+  bool came_over(std::uint32_t delivery, LinkId connection);
+  void drop_what_it_holds(LinkId connection, EntryId cause);
+  void drop_all_but_running(LinkId connection, EntryId cause);
+  void drop_buffer(LinkId connection, EntryId cause);
   void free_worker(std::uint32_t attempt);
   void fall_silent(std::uint32_t attempt);
   void on_heartbeats_overdue(const Event& event);

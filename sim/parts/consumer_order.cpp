@@ -8,37 +8,38 @@
 namespace ackboard {
 namespace {
 
-bool is_applied_by(const Board& board, const Part& consumer, std::size_t steps, const std::string& name) {
+bool is_applied_by(const Board& board, const BoardHandler& consumer, std::size_t steps,
+                   const std::string& name) {
   return std::any_of(consumer.steps.data(), consumer.steps.data() + steps, [&](const BoardStep& step) {
     return has_effect(step.role) && !step.undoes && board.effects_of(consumer)[step.effect].name == name;
   });
 }
 
-// An effect of that name that another queue's consumers apply, or with `may_be_own` any consumer.
-std::uint8_t foreign_effect(const Board& board, const Part& consumer, const std::string& name,
+// An effect of that name that another subscriber applies, or with `may_be_own` any subscriber.
+std::uint8_t foreign_effect(const Board& board, const BoardHandler& consumer, const std::string& name,
                             bool may_be_own) {
   const std::vector<Effect>& effects = board.effects_of(consumer);
-  const QueueId own = board.links[index(consumer.links.front())].queue;
+
   const auto found = std::find_if(effects.begin(), effects.end(), [&](const Effect& each) {
-    return each.name == name && (may_be_own || each.queue != own);
+    return each.name == name && (may_be_own || each.subscriber != consumer.subscriber ||
+                                 (board.has_services && each.appliers.count() > 1));
   });
   return found == effects.end() ? BoardStep::kNoRequirement
                                 : static_cast<std::uint8_t>(found - effects.begin());
 }
 
-bool has_entities(const Board& board, PartId origin) {
-  return std::any_of(board.parts.begin(), board.parts.end(),
-                     [&](const Part& part) { return part.entities > 0 && board.origin_of(part) == origin; });
+bool has_entities(const Board& board, GroupId group) {
+  return std::ranges::any_of(board.groups[index(group)].producers,
+                             [&](PartId producer) { return board.parts[index(producer)].entities > 0; });
 }
 
-bool has_entity_key(const Board& board, PartId origin) {
-  const auto has_it = [](const BoardStep& step) { return step.key == KeyOf::entity; };
-  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& part) {
-    return std::any_of(part.steps.begin(), part.steps.end(), has_it) && board.origin_of(part) == origin;
+bool has_entity_key(const Board& board, GroupId group) {
+  return std::ranges::any_of(board.handlers, [group](const BoardHandler& handler) {
+    return handler.group == group && std::ranges::contains(handler.steps, KeyOf::entity, &BoardStep::key);
   });
 }
 
-Sentence why_unsatisfiable(const Board& board, const Part& consumer, const std::string& place,
+Sentence why_unsatisfiable(const Board& board, const BoardHandler& consumer, const std::string& place,
                            const std::string& name) {
   if (is_applied_by(board, consumer, consumer.steps.size(), name))
     return {"step {1} requires `{2}`, which only this step or a later one applies", {place, name}};
@@ -51,7 +52,7 @@ Sentence why_unsatisfiable(const Board& board, const Part& consumer, const std::
 
 // Returns the effect of that name if the first `steps` steps may have skipped, undone or replaced it, and
 // kNoRequirement if they always leave it applied. Precondition: is_applied_by().
-std::uint8_t uncertain_own_effect(const Board& board, const Part& consumer, std::size_t steps,
+std::uint8_t uncertain_own_effect(const Board& board, const BoardHandler& consumer, std::size_t steps,
                                   const std::string& name) {
   std::uint8_t effect = BoardStep::kNoRequirement;
   bool is_certain = false, is_status = false;
@@ -70,12 +71,12 @@ std::uint8_t uncertain_own_effect(const Board& board, const Part& consumer, std:
 
 // A handler sees its own earlier writes, even before it commits them. `on_giving_up` runs after their
 // rollback.
-void lay_out_order_of_steps(const Board& board, Part& consumer, std::vector<BoardProblem>& problems) {
+void lay_out_order_of_steps(const Board& board, BoardHandler& consumer, std::vector<BoardProblem>& problems) {
   for (std::size_t at = 0; at < consumer.steps.size(); ++at) {
     BoardStep& step = consumer.steps[at];
     if (step.role == StepRole::tests) continue;
     const StatedStep stated = stated_step(consumer, step);
-    const std::string path = "board." + consumer.drafted + '.' + std::string(stated.list());
+    const std::string path = board.path_of(consumer, stated.is_giving_up);
     const std::string place = std::to_string(stated.place + 1);
     const std::string& required = stated.step.required;
     if (!required.empty() && (stated.is_giving_up || !is_applied_by(board, consumer, at, required))) {
@@ -85,7 +86,7 @@ void lay_out_order_of_steps(const Board& board, Part& consumer, std::vector<Boar
     } else if (!required.empty()) {
       step.required = uncertain_own_effect(board, consumer, at, required);
     }
-    if (step.only_if_newer && !has_entities(board, board.origin_of(consumer))) {
+    if (step.only_if_newer && !has_entities(board, consumer.group)) {
       problems.push_back(
           {path,
            {"step {1} has \"only_if\", but the jobs have no versions; set \"entities\" on the producer",
@@ -98,11 +99,11 @@ void lay_out_order_of_steps(const Board& board, Part& consumer, std::vector<Boar
 
 void lay_out_orders(Board& board, std::vector<BoardProblem>& problems) {
   std::vector<BoardProblem> of_replicas;
-  for (std::size_t at = 0; at < board.parts.size(); ++at) {
-    Part& part = board.parts[at];
-    lay_out_order_of_steps(board, part, part.first_replica == at ? problems : of_replicas);
-    if (part.entities == 0 || part.amount != 0 || has_entity_key(board, board.origin_of(part))) continue;
-    const std::vector<Effect>& effects = board.effects_of(part);
+  for (const Part& part : board.parts) {
+    for (BoardHandler& handler : std::span(board.handlers).subspan(part.first_handler, part.handlers))
+      lay_out_order_of_steps(board, handler, is_first_replica(board, handler) ? problems : of_replicas);
+    if (part.entities == 0 || part.amount != 0 || has_entity_key(board, part.group)) continue;
+    const std::vector<Effect>& effects = board.effects_of_source(part);
     if (std::any_of(effects.begin(), effects.end(), [](const Effect& effect) { return effect.sets; }))
       continue;
     if (board.entity_groups[part.entity_group].is_shared() && board.total_rows > 0) {

@@ -19,24 +19,42 @@ constexpr std::array<std::string_view, 2> kCommits{"own_offset", "lowest_open"};
 constexpr std::array<std::string_view, 5> kOnFailure{"requeue", "reject", "ack", "leave", "crash"};
 
 bool has_step(const Board& board, std::size_t part, StepRole role) {
-  const std::vector<BoardStep>& steps = board.parts[part].steps;
-  return std::any_of(steps.begin(), steps.end(),
-                     [role](const BoardStep& step) { return step.kind->role == role; });
+  return std::ranges::any_of(board.steps_of(board.parts[part]),
+                             [role](const BoardStep& step) { return step.role == role; });
+}
+
+bool has_step(const BoardHandler& handler, StepRole role) {
+  return std::ranges::contains(handler.steps, role, &BoardStep::role);
+}
+
+// Whether one of the links that deliver to the part passes the test.
+template <class Test>
+bool has_input(const Board& board, std::size_t part, Test test) {
+  return std::ranges::any_of(board.parts[part].input_links(), test,
+                             [&board](LinkId link) -> const Link& { return board.links[index(link)]; });
+}
+
+bool has_positions(const Board& board, std::size_t part) {
+  return has_input(board, part, &Link::has_positions);
+}
+
+bool has_only_positions(const Board& board, std::size_t part) {
+  return !has_input(board, part, [](const Link& link) { return !link.has_positions; });
 }
 
 Sentence more_than_prefetch(const Board& board, std::size_t part) {
-  const std::uint32_t prefetch = link_of(board, part).prefetch;
+  std::uint64_t prefetch = 0;
+  for (const LinkId link : board.parts[part].input_links()) prefetch += board.links[index(link)].prefetch;
   if (board.parts[part].workers <= prefetch) return {};
   return {"exceeds the prefetch of {1}, so the extra workers are always idle", {std::to_string(prefetch)}};
 }
 
 // Repeats reach whoever is free: a record that the others do not share knows nothing of them.
-Sentence shares_no_record(const Board& board, std::size_t part) {
-  const Part& own = board.parts[part];
-  if (!has_step(board, part, StepRole::records)) return {};
-  for (const LinkId link : board.queues[index(link_of(board, part).queue)].consumers) {
-    const Part& other = board.parts[index(board.links[index(link)].client)];
-    if (&board.record_keeper(own) != &board.record_keeper(other))
+Sentence shares_no_record(const Board& board, const BoardHandler& own) {
+  if (!has_step(own, StepRole::records)) return {};
+  for (const HandlerId id : board.subscriber_of(own).handlers) {
+    const Part& other = board.part_of(board.handlers[index(id)]);
+    if (&board.record_keeper(own) != &board.record_keeper(board.handlers[index(id)]))
       return {
           "does not share its deduplication table with `{1}`, which consumes the same queue, so a duplicate "
           "delivered there is not detected; link both to one database",
@@ -45,20 +63,21 @@ Sentence shares_no_record(const Board& board, std::size_t part) {
   return {};
 }
 
-bool publishes_twice_to_one(const Board& board, std::size_t part) {
-  const std::vector<BoardStep>& steps = board.parts[part].steps;
+bool publishes_twice_to_one(const Board& board, const BoardHandler& handler) {
+  const std::vector<BoardStep>& steps = handler.steps;
   return std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
     return step.role == StepRole::publishes &&
            std::any_of(&step + 1, steps.data() + steps.size(), [&](const BoardStep& other) {
-             return !board.parts[part].compensates() && !board.has_conditions && other.role == step.role &&
-                    other.link == step.link && other.topic == step.topic;
+             return !handler.compensates() && !board.has_conditions && other.role == step.role &&
+                    other.link == step.link &&
+                    &board.route_of(other.destination) == &board.route_of(step.destination);
            });
   });
 }
 
-Sentence doubt_about_step(const Board& board, const Part& part, const BoardStep& step) {
-  if (step.kind->doubt != nullptr) return step.kind->doubt(board, part, step);
-  if (Sentence doubt = doubt_about_entity_step(board, part, step); !doubt.empty()) return doubt;
+Sentence doubt_about_step(const Board& board, const BoardHandler& handler, const BoardStep& step) {
+  if (step.kind->doubt != nullptr) return step.kind->doubt(board, handler, step);
+  if (Sentence doubt = doubt_about_entity_step(board, handler, step); !doubt.empty()) return doubt;
   if (step.role != StepRole::applies || step.link == kNoLink) return {};
   const Part& store = board.parts[index(board.links[index(step.link)].server)];
   if (!store.kind->keeps_records) return {};
@@ -67,7 +86,7 @@ Sentence doubt_about_step(const Board& board, const Part& part, const BoardStep&
 }
 
 // Names an option that the reader accepts for this step, but that cannot change a run.
-Sentence ignored_option(const ConsumerParams& params, const HandlerStep& step) {
+Sentence ignored_option(const ConsumerParams& params, const BoardHandler& handler, const HandlerStep& step) {
   const StepRole role = step.kind->role;
   if (role == StepRole::calls && step.takes)
     return "ignores \"takes\" on a `call`; set \"handling_time\" on the called part";
@@ -80,30 +99,30 @@ Sentence ignored_option(const ConsumerParams& params, const HandlerStep& step) {
   const auto records_another_key = [&step](const HandlerStep& each) {
     return each.kind->role == StepRole::records && each.key.value_or(KeyOf::business_id) != step.key;
   };
-  const std::vector<HandlerStep>& steps = params.handler.steps;
+  const std::vector<HandlerStep>& steps = handler.stated->handler.steps;
   if (role == StepRole::saves && step.key && std::any_of(steps.begin(), steps.end(), records_another_key))
     return "ignores \"key\" on `save_result`, which uses the key of `record`";
   return {};
 }
 
-Sentence ignored_options(const Board& board, const Part& part, bool is_giving_up) {
-  for (const BoardStep& step : part.steps) {
-    const StatedStep stated = stated_step(part, step);
+Sentence ignored_options(const Board& board, const BoardHandler& handler, bool is_giving_up) {
+  for (const BoardStep& step : handler.steps) {
+    const StatedStep stated = stated_step(handler, step);
     if (!has_effect(step.role) || stated.is_giving_up != is_giving_up) continue;
-    const Effect own = effect_of_step(board, part, stated.step);
-    const PartId holder = board.effects_of(part)[step.effect].holder;
-    if (own.holder != holder && (stated.is_recovery() || board.queues[index(own.queue)].is_for_recovery))
+    const Effect own = effect_of_step(board, handler, stated.step);
+    const PartId holder = board.effects_of(handler)[step.effect].holder;
+    if (own.holder != holder && (stated.is_recovery() || board.subscriber_of(handler).is_for_recovery))
       return {"changes `{1}` at `{2}`, although `{3}` holds that effect; it counts all the same",
               {own.name, board.parts[index(own.holder)].drafted, board.parts[index(holder)].drafted}};
   }
-  for (const StatedStep& each : stated_steps(part)) {
+  for (const StatedStep& each : stated_steps(handler)) {
     if (each.is_giving_up != is_giving_up) continue;
-    if (Sentence why = ignored_option(std::any_cast<const ConsumerParams&>(part.params), each.step);
+    if (Sentence why = ignored_option(board.params<ConsumerParams>(handler.part), handler, each.step);
         !why.empty())
       return why;
     if (each.step.kind->role != StepRole::calls || each.step.key.value_or(KeyOf::none) == KeyOf::none)
       continue;
-    const Part& called = board.parts[index(effect_of_step(board, part, each.step).holder)];
+    const Part& called = board.parts[index(effect_of_step(board, handler, each.step).holder)];
     if (find_param_value(called, "idempotency_keys") == Value{false})
       return {R"(sends a "key" that `{1}` ignores; set "idempotency_keys": true on it if it supports them)",
               {called.drafted}};
@@ -111,34 +130,40 @@ Sentence ignored_options(const Board& board, const Part& part, bool is_giving_up
   return {};
 }
 
-Sentence pointless_handler(const Board& board, std::size_t part) {
-  const auto& params = board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)});
-  const bool settles = params.auto_ack || has_step(board, part, StepRole::acknowledges);
-  if (!link_of(board, part).is_read && !settles) {
-    return "never acknowledges, so its deliveries stay unacknowledged; add the step \"ack\"";
+Sentence doubt_about_handler(const Board& board, const BoardHandler& handler) {
+  for (const LinkId id : handler.inputs) {
+    const Link& link = board.links[index(id)];
+    if (link.settings.auto_ack || has_step(handler, StepRole::acknowledges)) continue;
+    if (!link.is_read)
+      return "never acknowledges, so its deliveries stay unacknowledged; add the step \"ack\"";
+    if (link.has_positions) return "never acknowledges, so it commits no offset; add the step \"ack\"";
   }
-  if (link_of(board, part).has_positions && !settles)
-    return "never acknowledges, so it commits no offset; add the step \"ack\"";
-  const bool does_something = has_step(board, part, StepRole::applies) ||
-                              has_step(board, part, StepRole::calls) ||
-                              has_step(board, part, StepRole::publishes);
-  if (!does_something) {
+  const bool does_something = has_step(handler, StepRole::applies) || has_step(handler, StepRole::calls) ||
+                              has_step(handler, StepRole::publishes);
+  if (!does_something && (handler.name().empty() || board.effects_of(handler).empty())) {
     return "has no effect, so no job is ever applied; add the step \"effect\"";
   }
-  if (publishes_twice_to_one(board, part)) {
+  if (publishes_twice_to_one(board, handler)) {
     return "publishes twice to one destination; both messages belong to one job, so downstream deduplication "
            "drops the second";
   }
-  if (has_step(board, part, StepRole::looks_up) && !has_step(board, part, StepRole::records)) {
+  const auto shares_key = [](const StatedStep& each) { return each.step.is_shared; };
+  const bool is_recorded = std::ranges::any_of(stated_steps(handler), shares_key) && board.has_services
+                               ? has_step(board, index(handler.part), StepRole::records)
+                               : has_step(handler, StepRole::records);
+  if (has_step(handler, StepRole::looks_up) && !is_recorded) {
     return "checks a key that no step records; add the step \"record\"";
   }
-  for (const BoardStep& step : board.parts[part].steps) {
-    if (Sentence doubt = doubt_about_step(board, board.parts[part], step); !doubt.empty()) return doubt;
-    if (Sentence doubt = doubt_about_swallowed_error(board, board.parts[part], step); !doubt.empty())
-      return doubt;
+  for (const BoardStep& step : handler.steps) {
+    if (Sentence doubt = doubt_about_step(board, handler, step); !doubt.empty()) return doubt;
+    if (Sentence doubt = doubt_about_swallowed_error(board, handler, step); !doubt.empty()) return doubt;
   }
-  if (Sentence why = shares_no_record(board, part); !why.empty()) return why;
-  return ignored_options(board, board.parts[part], false);
+  if (Sentence why = shares_no_record(board, handler); !why.empty()) return why;
+  return ignored_options(board, handler, false);
+}
+
+Sentence pointless_handler(const Board& board, std::size_t part) {
+  return doubt_about_handler(board, board.handlers_of(board.parts[part]).front());
 }
 
 Sentence calls_nobody(const Board& board, std::size_t part) {
@@ -148,19 +173,24 @@ Sentence calls_nobody(const Board& board, std::size_t part) {
 }
 
 Sentence commits_no_position(const Board& board, std::size_t part) {
-  if (link_of(board, part).has_positions) return {};
+  if (has_positions(board, part)) return {};
   return "does nothing: it needs a broker with \"redelivery\": \"offset\"";
 }
 
 Sentence is_deleted_at_read(const Board& board, std::size_t part) {
-  if (!board.params<BrokerParams>(link_of(board, part).server).deletes_at_read) return {};
+  if (has_input(board, part,
+                [&](const Link& link) { return !board.params<BrokerParams>(link.server).deletes_at_read; }))
+    return {};
   return "does nothing: the broker deletes a message when it is read (`deletes_at_read`)";
 }
 
 Sentence needs_no_renewal(const Board& board, std::size_t part) {
   if (Sentence why = is_deleted_at_read(board, part); !why.empty()) return why;
-  const QueueKind& queues = *board.parts[index(link_of(board, part).server)].queue_kind;
-  return queues.is_timed() ? "" : "does nothing: it needs a broker with \"redelivery\": \"lease\"";
+  const auto is_timed = [&board](const Link& link) {
+    return board.parts[index(link.server)].queue_kind->is_timed();
+  };
+  return has_input(board, part, is_timed) ? ""
+                                          : "does nothing: it needs a broker with \"redelivery\": \"lease\"";
 }
 
 Sentence renews_nothing(const Board& board, std::size_t part) {
@@ -171,26 +201,28 @@ Sentence renews_nothing(const Board& board, std::size_t part) {
 
 Sentence acknowledges_otherwise(const Board& board, std::size_t part) {
   const auto& params = board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)});
-  const bool has_positions = link_of(board, part).has_positions;
-  if (has_positions && params.commit_every)
+  if (has_only_positions(board, part) && params.commit_every)
     return "does nothing: `commit_every` decides when offsets are committed";
-  if (!has_positions && params.auto_ack)
+  if (!has_positions(board, part) && params.auto_ack)
     return "does nothing: `auto_ack` acknowledges each message on delivery";
   return params.batch > 1 ? "does nothing: a batch is acknowledged when it ends" : "";
 }
 
 Sentence connects_by_itself(const Board& board, std::size_t part) {
-  if (!link_of(board, part).has_positions) return {};
+  if (!has_only_positions(board, part)) return {};
   return "does nothing: the client of an offset broker reconnects without interrupting the handler";
 }
 
 Sentence is_never_cancelled(const Board& board, std::size_t part) {
-  if (board.params<BrokerParams>(link_of(board, part).server).ack_timeout_cancels) return {};
+  if (has_input(board, part, [&](const Link& link) {
+        return board.params<BrokerParams>(link.server).ack_timeout_cancels;
+      }))
+    return {};
   return "does nothing: it needs a broker with \"ack_timeout_cancels\"";
 }
 
 Sentence takes_one_by_one(const Board& board, std::size_t part) {
-  if (link_of(board, part).has_positions)
+  if (has_only_positions(board, part))
     return "does nothing: a committed offset covers all earlier messages, so none can be left out";
   if (board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)}).batch > 1) return {};
   return "does nothing unless \"batch\" is more than 1";
@@ -204,9 +236,7 @@ Sentence lists_no_failures(const Board& board, std::size_t part) {
 
 Sentence spent_by_no_step(const Board& board, std::size_t part) {
   if (board.parts[part].role == Role::called) return {};
-  const std::vector<BoardStep>& steps = board.parts[part].steps;
-  const bool spent =
-      std::any_of(steps.begin(), steps.end(), [](const BoardStep& step) { return step.handling; });
+  const bool spent = std::ranges::any_of(board.steps_of(board.parts[part]), &BoardStep::handling);
   return spent ? "" : "does nothing: no handler step uses it";
 }
 
@@ -249,8 +279,8 @@ void add_capacity_params(std::vector<ParamSpec>& all, const ConsumerParams& defa
        .type = ParamType::count,
        .least = std::int64_t{1},
        .most = std::int64_t{1'000'000},
-       .meaning =
-           "Maximum deliveries that each process holds, running or buffered (RabbitMQ prefetch count).",
+       .meaning = "Maximum deliveries that each process holds from each queue, running or buffered (RabbitMQ "
+                  "prefetch count).",
        .source = "RabbitMQ's default of 0 is unlimited",
        .unset = "unlimited on a connection broker, otherwise concurrency times batch",
        .endless = "unlimited",
@@ -299,6 +329,10 @@ void add_handler_params(std::vector<ParamSpec>& all, const ConsumerParams& defau
                                                 .meaning = "The steps to run for each delivery.",
                                                 .source = "the simplest handler does not deduplicate",
                                                 .in_vain = of_handler<pointless_handler>}));
+  all.back().set = [](std::any& params, const Value& value) {
+    set_param<ConsumerParams, &ConsumerParams::handler>(params, value);
+    std::any_cast<ConsumerParams&>(params).states_handler = true;
+  };
   all.push_back(consumer_param<&ConsumerParams::handling_time>(
       {.name = "handling_time",
        .type = ParamType::delay,
@@ -489,10 +523,10 @@ void add_group_params(std::vector<ParamSpec>& all) {
 
 }  // namespace
 
-Sentence pointless_compensation(const Board& board, std::size_t part) {
-  const Part& worker = board.parts[part];
-  const auto& params = std::any_cast<const ConsumerParams&>(worker.params);
+static Sentence doubt_about_compensation(const Board& board, const BoardHandler& worker) {
   if (!worker.compensates()) return {};
+  const Link& link = board.input_of(worker);
+  const ClientSettings& params = link.settings;
   const std::span<const BoardStep> handler = worker.handler();
   const bool refuses = std::any_of(handler.begin(), handler.end(), [](const BoardStep& step) {
     return step.on_error == AfterAnswer::refuse || step.on_409 == AfterAnswer::refuse ||
@@ -500,16 +534,31 @@ Sentence pointless_compensation(const Board& board, std::size_t part) {
   });
   if (!refuses && params.on_failure == OnFailure::crash)
     return R"(does not run after a failure, because "on_failure" is `crash`)";
-  const PartId broker = link_of(board, part).server;
+  const PartId broker = link.server;
   const bool has_last_try =
-      (params.gives_up_after && params.on_failure == OnFailure::requeue) || params.auto_ack ||
-      handler.back().role != StepRole::acknowledges || params.on_failure == OnFailure::refuse ||
-      params.on_failure == OnFailure::ack ||
+      (board.params<ConsumerParams>(worker.part).gives_up_after && params.on_failure == OnFailure::requeue) ||
+      params.auto_ack || handler.back().role != StepRole::acknowledges ||
+      params.on_failure == OnFailure::refuse || params.on_failure == OnFailure::ack ||
       (board.parts[index(broker)].tries != INT64_MAX &&
        (params.on_failure == OnFailure::leave || board.params<BrokerParams>(broker).counts_given_back));
   if (!refuses && !has_last_try)
     return R"(does not run after a failure, because the message is retried without limit; limit the attempts, or set "on_failure": "reject")";
   return ignored_options(board, worker, true);
+}
+
+Sentence pointless_compensation(const Board& board, std::size_t part) {
+  const BoardHandler& handler = board.handlers_of(board.parts[part]).front();
+  return handler.name().empty() ? doubt_about_compensation(board, handler) : Sentence{};
+}
+
+std::vector<HandlerDoubt> doubts_about_handlers(const Board& board, const Part& worker) {
+  std::vector<HandlerDoubt> doubts;
+  for (const BoardHandler& handler : board.handlers_of(worker)) {
+    if (handler.name().empty()) break;
+    doubts.push_back({handler.stated->path(), doubt_about_handler(board, handler)});
+    doubts.push_back({handler.stated->path(true), doubt_about_compensation(board, handler)});
+  }
+  return doubts;
 }
 
 ParamSpec replicas_param() {

@@ -8,18 +8,23 @@
 
 namespace ackboard {
 
-// Over which a part that runs a handler takes its messages.
-inline const Link& link_of(const Board& board, std::size_t part) {
-  return board.links[index(board.parts[part].links.front())];
-}
-
 std::vector<ParamSpec> consumer_params(const ConsumerParams& defaults, std::string_view handling_time_source);
 // Of a part of which there can be several, each crashing and restarting by itself.
 ParamSpec replicas_param();
 Sentence pointless_compensation(const Board& board, std::size_t part);
+// Why a list of steps in `handlers` is probably not what its author meant.
+struct HandlerDoubt {
+  std::string path;  // from the worker
+  Sentence doubt;    // empty if the list looks right
+};
+std::vector<HandlerDoubt> doubts_about_handlers(const Board& board, const Part& worker);
 void add_worker_params(std::vector<ParamSpec>& all);
 Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_view param);  // PartKind::lacks
 void adapt_consumer(Board& board, PartId part);
+// Fills Board::handlers, without their steps. This runs before any check.
+void add_handlers(Board& board, std::vector<BoardProblem>& problems);
+// Checks that competing handlers fit together. This runs once the subscribers are known.
+void check_subscribers(const Board& board, std::vector<BoardProblem>& problems);
 void check_consumer(const Board& board, PartId part, std::vector<PartKind::Complaint>& complaints);
 void lay_out_consumer(Board& board, PartId part);
 

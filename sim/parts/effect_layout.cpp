@@ -6,39 +6,31 @@
 #include "sim/parts/entity_layout.hpp"
 #include "sim/parts/scheduler.hpp"
 #include "sim/parts/status_layout.hpp"
+#include "sim/parts/step_links.hpp"
 
 namespace ackboard {
 namespace {
 
-std::vector<Effect>& effects_at_origin(Board& board, const Part& part) {
-  return board.parts[index(board.origin_of(part))].effects;
+bool has_users_with(const Board& board, GroupId group, bool (*test)(const Part&)) {
+  return std::ranges::any_of(board.groups[index(group)].producers,
+                             [&](PartId users) { return test(board.parts[index(users)]); });
 }
 
-const BrokerQueue& queue_of_consumer(const Board& board, const Part& consumer) {
-  return board.queues[index(board.links[index(consumer.links.front())].queue)];
-}
-
-bool has_users_with(const Board& board, const Part& part, bool (*test)(const Part&)) {
-  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& users) {
-    return users.role == Role::publisher && board.origin_of(users) == board.origin_of(part) && test(users);
-  });
-}
-
-bool has_amounts(const Board& board, const Part& part) {
-  return has_users_with(board, part, [](const Part& users) { return users.amount != 0; });
+bool has_amounts(const Board& board, GroupId group) {
+  return has_users_with(board, group, [](const Part& users) { return users.amount != 0; });
 }
 
 // A recovery applies the job's effect of the same name, and adds an optional effect only if there is none.
-void add_effects_of(Board& board, const Part& consumer, bool are_required) {
-  std::vector<Effect>& effects = effects_at_origin(board, consumer);
+void add_effects_of(Board& board, const BoardHandler& consumer, bool are_required) {
+  std::vector<Effect>& effects = board.groups[index(consumer.group)].effects;
   for (const StatedStep& each : stated_steps(consumer)) {
-    const bool is_required = !each.is_recovery() && !queue_of_consumer(board, consumer).is_for_recovery;
+    const bool is_required = !each.is_recovery() && !board.subscriber_of(consumer).is_for_recovery;
     if (!has_effect(each.step.kind->role) || !each.step.undoes.empty() || is_required != are_required)
       continue;
     Effect effect = effect_of_step(board, consumer, each.step);
     effect.is_required = is_required;
     effect.has_total = is_required && each.step.kind->role == StepRole::applies && !each.step.sets &&
-                       !effect.is_status && has_amounts(board, consumer);
+                       !effect.is_status && has_amounts(board, consumer.group);
     const auto is_this = [&](const Effect& known) {
       return known.is_status == effect.is_status &&
              (is_required ? known.is_same(effect) : known.name == effect.name);
@@ -50,13 +42,18 @@ void add_effects_of(Board& board, const Part& consumer, bool are_required) {
 
 class NameResolver {
  public:
-  NameResolver(Board& board, Part& part, std::vector<BoardProblem>& problems)
-      : board_(board), part_(part), effects_(effects_at_origin(board, part)), problems_(problems) {}
+  NameResolver(Board& board, Part& part, GroupId group, std::vector<BoardProblem>& problems)
+      : board_(board),
+        part_(part),
+        group_(group),
+        effects_(board.groups[index(group)].effects),
+        problems_(problems) {}
 
-  void resolve_steps() {
-    for (BoardStep& step : part_.steps) {
-      const StatedStep stated = stated_step(part_, step);
-      where_ = std::string(stated.list()) + '.' + std::to_string(stated.place);
+  void resolve_steps(BoardHandler& handler) {
+    handler_ = &handler;
+    for (BoardStep& step : handler.steps) {
+      const StatedStep stated = stated_step(handler, step);
+      where_ = stated.list() + '.' + std::to_string(stated.place);
       if (has_effect(step.role) || step.role == StepRole::reads) resolve_own_effect(step, stated.step);
       if (step.role == StepRole::tests) resolve_condition(step, stated.step);
     }
@@ -71,7 +68,7 @@ class NameResolver {
   }
 
   void lay_out_totals() {
-    if (!has_amounts(board_, part_)) return;
+    if (!has_amounts(board_, group_)) return;
     where_ = "amount";
     if (part_.amount == 0)
       return complain("is missing, although other producers of the same broker have one");
@@ -90,13 +87,14 @@ class NameResolver {
                            std::move(known)});
   }
 
-  bool find(const std::string& name, std::uint8_t& place) {
+  bool find(const std::string& name, std::uint8_t& place, bool may_be_case = false) {
     std::vector<std::string> names;
     names.reserve(effects_.size());
     for (const Effect& effect : effects_) names.push_back(effect.name);
     const auto count = std::count(names.begin(), names.end(), name);
     if (count == 1)
       place = static_cast<std::uint8_t>(std::find(names.begin(), names.end(), name) - names.begin());
+    if (may_be_case) names.insert(names.end(), board_.cases.begin(), board_.cases.end());
     if (count == 0) complain(no_such_effect(board_, name), name, names);
     if (count > 1)
       complain(
@@ -105,7 +103,7 @@ class NameResolver {
   }
 
   void resolve_own_effect(BoardStep& step, const HandlerStep& stated) {
-    const Effect own = effect_of_step(board_, part_, stated);
+    const Effect own = effect_of_step(board_, *handler_, stated);
     const auto same = std::find_if(effects_.begin(), effects_.end(),
                                    [&own](const Effect& each) { return each.is_same(own); });
     if (same != effects_.end() && !step.undoes) {
@@ -114,9 +112,11 @@ class NameResolver {
       return;
     }
     Effect& effect = effects_[step.effect];
+    if (has_effect(step.role))
+      (step.undoes ? effect.undoers : effect.appliers).set(index(handler_->subscriber));
     if (step.kind->sets_status) return ask_holder(step);
     if (step.role != StepRole::reads && !step.adds_to_read) return;
-    if (!has_amounts(board_, part_))
+    if (!has_amounts(board_, group_))
       return complain(R"(uses a total, but the producers have none; set "entities" and "amount" on them)");
     if (!effect.has_total)
       return complain({"uses the total of `{1}`, but only an `effect` that adds has a total", {own.name}});
@@ -130,26 +130,27 @@ class NameResolver {
   }
 
   void resolve_condition(BoardStep& step, const HandlerStep& guarded) {
-    const std::string& name = step.condition.wants ? guarded.if_true : guarded.unless;
+    const std::string& name = tested_name(*handler_, step);
     if (step.condition.on == Condition::On::effect)
-      return find(name, step.effect) ? ask_holder(step) : void();
+      return find(name, step.effect, true) ? ask_holder(step) : void();
     if (std::any_of(effects_.begin(), effects_.end(),
                     [&name](const Effect& each) { return each.name == name; }))
       complain({"tests `{1}`, which is both a condition and an effect; rename the effect", {name}});
     if (name != kEnough) return;
-    const BoardStep* const own = last_read(step, effect_of_step(board_, part_, guarded).name);
+    const BoardStep* const own = last_read(step, effect_of_step(board_, *handler_, guarded).name);
     if (const BoardStep* read = own != nullptr ? own : last_read(step, "")) step.effect = read->effect;
-    if (!has_users_with(board_, part_, [](const Part& users) { return users.minimum.has_value(); }))
+    if (!has_users_with(board_, group_, [](const Part& users) { return users.minimum.has_value(); }))
       complain(R"(tests `enough`, but the producers have no "minimum")");
   }
 
   // The last `read` before the step in the same list. An empty name matches every total.
   [[nodiscard]] const BoardStep* last_read(const BoardStep& step, const std::string& name) const {
     const BoardStep* found = nullptr;
-    const std::size_t first = stated_step(part_, step).is_giving_up ? part_.handler_steps : 0;
-    for (const BoardStep* each = &part_.steps[first]; each != &step; ++each) {
+    const std::size_t first = stated_step(*handler_, step).is_giving_up ? handler_->handler_steps : 0;
+    for (const BoardStep* each = &handler_->steps[first]; each != &step; ++each) {
       if (each->role == StepRole::reads &&
-          (name.empty() || effect_of_step(board_, part_, stated_step(part_, *each).step).name == name))
+          (name.empty() ||
+           effect_of_step(board_, *handler_, stated_step(*handler_, *each).step).name == name))
         found = each;
     }
     return found;
@@ -165,7 +166,7 @@ class NameResolver {
     step.link = link == part_.links.end() ? kNoLink : *link;
     step.is_inside = step.is_inside && (step.link == kNoLink || holder.kind->is_transactional);
     if (holder.role == Role::consumer &&
-        (&holder != &part_ || queue_of_consumer(board_, part_).consumers.size() > 1))
+        (&holder != &part_ || board_.subscriber_of(*handler_).handlers.size() > 1))
       complain({"looks up `{1}`, which `{2}` keeps in a table of its own; link the workers to a database",
                 {effect.name, holder.drafted}});
     if (holder.role != Role::consumer && step.link == kNoLink)
@@ -175,17 +176,19 @@ class NameResolver {
 
   Board& board_;
   Part& part_;
+  GroupId group_;
+  const BoardHandler* handler_ = nullptr;  // whose steps it resolves
   std::vector<Effect>& effects_;
   std::vector<BoardProblem>& problems_;
   std::string where_;  // the parameter that a complaint is about
 };
 
-void mark_step(Board& board, const Part& consumer, BoardStep& step) {
+void mark_step(Board& board, const BoardHandler& consumer, BoardStep& step) {
   const bool looks_up = step.role == StepRole::tests && step.condition.on == Condition::On::effect;
   step.uses_rows = looks_up || step.role == StepRole::reads || step.role == StepRole::stores_offset ||
                    (step.role == StepRole::applies && board.has_rows);
   if (!has_effect(step.role)) return;
-  Effect& effect = effects_at_origin(board, consumer)[step.effect];
+  Effect& effect = board.groups[index(consumer.group)].effects[step.effect];
   step.locks = (effect.is_row || effect.is_status) && step.role == StepRole::applies;
   step.only_counts = !step.sets && effect.is_required && !effect.has_total && !board.has_undos &&
                      board.schedulers.empty() && !board.has_statuses;
@@ -195,21 +198,49 @@ void mark_step(Board& board, const Part& consumer, BoardStep& step) {
 
 }  // namespace
 
-std::vector<StatedStep> stated_steps(const Part& consumer) {
-  const auto& params = std::any_cast<const ConsumerParams&>(consumer.params);
+std::vector<StatedStep> stated_steps(const BoardHandler& handler) {
   std::vector<StatedStep> steps;
-  for (const Handler* list : {&params.handler, &params.on_giving_up}) {
-    for (std::size_t at = 0; at < list->steps.size(); ++at)
-      steps.push_back({list->steps[at], at, list != &params.handler});
+  for (const bool is_giving_up : {false, true}) {
+    const std::vector<HandlerStep>& list = handler.stated->list(is_giving_up).steps;
+    for (std::size_t at = 0; at < list.size(); ++at)
+      steps.push_back({list[at], at, is_giving_up, *handler.stated});
   }
   return steps;
 }
 
-StatedStep stated_step(const Part& consumer, const BoardStep& step) {
-  const auto& params = std::any_cast<const ConsumerParams&>(consumer.params);
-  const bool is_giving_up = &step - consumer.steps.data() >= consumer.handler_steps;
-  return {(is_giving_up ? params.on_giving_up : params.handler).steps[step.stated], step.stated,
-          is_giving_up};
+StatedStep stated_step(const BoardHandler& handler, const BoardStep& step) {
+  const bool is_giving_up = &step - handler.steps.data() >= handler.handler_steps;
+  return {handler.stated->list(is_giving_up).steps[step.stated], step.stated, is_giving_up, *handler.stated};
+}
+
+const std::string& tested_name(const BoardHandler& handler, const BoardStep& test) {
+  const HandlerStep& guarded = stated_step(handler, test).step;
+  return (test.condition.wants ? guarded.if_true : guarded.unless)[test.condition.member];
+}
+
+std::string path_of_step(const Board& board, const BoardHandler& handler, const BoardStep& step) {
+  const StatedStep stated = stated_step(handler, step);
+  return board.path_of(handler, stated.is_giving_up) + '.' + std::to_string(stated.place);
+}
+
+// Without a name, it has that of its handler, or what the part that does the work calls its effect.
+Effect effect_of_step(const Board& board, const BoardHandler& handler, const HandlerStep& step) {
+  const Part& part = board.part_of(handler);
+  const LinkId link = link_of_step(board, handler, step);
+  const Part& holder = link == kNoLink ? part : server_of(board, link);
+  const bool is_call = step.kind->role == StepRole::calls;
+  const PartKind* kind = is_call ? holder.kind : part.kind;
+  std::string name = step.undoes.empty() ? step.name : step.undoes;
+  if (name.empty() && !is_call) name = handler.stated->effect_name();
+  const bool is_own = name.empty() || name == kind->effect.noun;
+  return {.name = is_own ? std::string(kind->effect.noun) : name,
+          .done = is_own ? kind->effect.done : EffectWords{}.done,
+          .subscriber = handler.subscriber,
+          .service = board.subscriber_of(handler).service,
+          .holder = PartId{holder.first_replica},
+          .is_status = step.kind->sets_status,
+          .is_shared =
+              board.has_statuses && !is_own && std::ranges::any_of(board.handlers_of(part), writes_status)};
 }
 
 Sentence no_such_effect(const Board& board, const std::string& name) {
@@ -219,11 +250,9 @@ Sentence no_such_effect(const Board& board, const std::string& name) {
 }
 
 void lay_out_effects(Board& board) {
-  board.has_statuses = std::any_of(board.parts.begin(), board.parts.end(), writes_status);
+  board.has_statuses = std::ranges::any_of(board.handlers, writes_status);
   for (const bool are_required : {true, false}) {
-    for (const Part& part : board.parts) {
-      if (part.role == Role::consumer) add_effects_of(board, part, are_required);
-    }
+    for (const BoardHandler& handler : board.handlers) add_effects_of(board, handler, are_required);
   }
   if (board.has_statuses) add_first_statuses(board);
 }
@@ -232,15 +261,16 @@ void resolve_effect_names(Board& board, std::vector<BoardProblem>& problems) {
   if (board.has_statuses) resolve_guards(board, problems);
   if (!problems.empty()) return;
   for (Part& part : board.parts) {
-    if (part.role == Role::consumer) NameResolver(board, part, problems).resolve_steps();
-    if (part.role == Role::scheduler) NameResolver(board, part, problems).resolve_scheduler();
-    if (part.role == Role::publisher) NameResolver(board, part, problems).lay_out_totals();
+    for (BoardHandler& handler : std::span(board.handlers).subspan(part.first_handler, part.handlers))
+      NameResolver(board, part, handler.group, problems).resolve_steps(handler);
+    if (part.role == Role::scheduler) NameResolver(board, part, part.group, problems).resolve_scheduler();
+    if (part.jobs > 0) NameResolver(board, part, part.group, problems).lay_out_totals();
   }
   if (!problems.empty()) return;
   lay_out_cells(board);
   board.has_rows = board.total_rows > 0 || board.has_conditions || board.stores_offsets || board.has_statuses;
-  for (Part& part : board.parts) {
-    for (BoardStep& step : part.steps) mark_step(board, part, step);
+  for (BoardHandler& handler : board.handlers) {
+    for (BoardStep& step : handler.steps) mark_step(board, handler, step);
   }
 }
 

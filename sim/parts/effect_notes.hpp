@@ -8,9 +8,10 @@ namespace ackboard {
 
 // The step applies an effect that an earlier subscription applies too, which no measure counts as a
 // duplicate.
-Sentence doubt_about_second_subscription(const Board& board, const Part& consumer, const BoardStep& step);
+Sentence doubt_about_second_subscription(const Board& board, const BoardHandler& consumer,
+                                         const BoardStep& step);
 
 // The step's error ends the handler before work that follows it.
-Sentence doubt_about_swallowed_error(const Board& board, const Part& consumer, const BoardStep& step);
+Sentence doubt_about_swallowed_error(const Board& board, const BoardHandler& consumer, const BoardStep& step);
 
 }  // namespace ackboard

@@ -7,10 +7,7 @@
 
 namespace ackboard {
 
-// The brokers that get a message because of the step: directly, through an outbox, or from a provider.
-std::vector<PartId> brokers_fed_by(const Board& board, const BoardStep& step);
-
-// Fills Part::end_rules, and checks the names in Board::outcomes. This runs after the steps have their
+// Fills JobGroup::end_rules, and checks the names in Board::outcomes. This runs after the steps have their
 // effects.
 void lay_out_end_rules(Board& board, std::vector<BoardProblem>& problems);
 

@@ -56,13 +56,13 @@ void share_entities(Board& board, PartId id, const std::string& name, std::vecto
 }
 
 Effect& written_effect(Board& board, EntityColumn::Writer writer) {
-  return board.parts[index(board.origin_of(board.parts[index(writer.producer)]))].effects[writer.effect];
+  return board.groups[index(board.parts[index(writer.producer)].group)].effects[writer.effect];
 }
 
 // Producers that share entities meet at the effects with the same name in the same store.
 void add_columns_of(Board& board, EntityGroup& group, PartId producer, std::size_t& cells) {
   Part& users = board.parts[index(producer)];
-  for (const Effect& effect : board.effects_of(users)) {
+  for (const Effect& effect : board.effects_of_source(users)) {
     auto column = std::find_if(group.columns.begin(), group.columns.end(), [&](const EntityColumn& each) {
       const Effect& other = written_effect(board, each.writers.front());
       return group.is_shared() && other.name == effect.name && other.holder == effect.holder;
@@ -77,10 +77,10 @@ void add_columns_of(Board& board, EntityGroup& group, PartId producer, std::size
 }
 
 // `newer` reports the result of a conditional write before the commit, so the row must not change until then.
-void lock_conditional_writes(Board& board, const Part& consumer) {
+void lock_conditional_writes(Board& board, const BoardHandler& consumer) {
   for (const BoardStep& step : consumer.steps) {
     if (step.only_if_newer && step.is_inside)
-      board.parts[index(board.origin_of(consumer))].effects[step.effect].is_row = true;
+      board.groups[index(consumer.group)].effects[step.effect].is_row = true;
   }
 }
 
@@ -96,7 +96,7 @@ bool uses_result_of(const BoardStep& step, const BoardStep& earlier) {
   return uses_total && earlier.role == StepRole::reads && earlier.effect == step.effect;
 }
 
-void lay_out_reads(Board& board, Part& consumer) {
+void lay_out_reads(Board& board, BoardHandler& consumer) {
   std::uint8_t last = 0;
   for (BoardStep& step : consumer.steps) {
     if (step.role == StepRole::reads || step.role == StepRole::fetches) step.read_column = ++last;
@@ -114,15 +114,14 @@ void lay_out_reads(Board& board, Part& consumer) {
 }
 
 // Fails if the step needs a version or an entity that it does not have.
-std::expected<void, Sentence> check_entity_of_step(const Board& board, const Part& consumer,
+std::expected<void, Sentence> check_entity_of_step(const Board& board, const BoardHandler& consumer,
                                                    const BoardStep& step) {
   const auto is_conditional = [](const BoardStep& each) { return each.only_if_newer; };
   if (step.condition.on == Condition::On::newer && std::none_of(consumer.steps.data(), &step, is_conditional))
     return std::unexpected(R"(tests `newer`, which needs a write with "only_if": "newer" before it)");
   if (step.key != KeyOf::entity || !step.kind->follows.empty()) return {};
   for (const Part& users : board.parts) {
-    if (users.role == Role::publisher && users.entities == 0 &&
-        board.origin_of(users) == board.origin_of(consumer))
+    if (users.jobs > 0 && users.entities == 0 && users.group == consumer.group)
       return std::unexpected(Sentence{
           R"(has the key `entity`, but the jobs of `{1}` have none; set "entities" on that producer)",
           {users.drafted}});
@@ -130,14 +129,12 @@ std::expected<void, Sentence> check_entity_of_step(const Board& board, const Par
   return {};
 }
 
-void check_entity_steps(const Board& board, const Part& consumer, std::vector<BoardProblem>& problems) {
+void check_entity_steps(const Board& board, const BoardHandler& consumer,
+                        std::vector<BoardProblem>& problems) {
   for (const BoardStep& step : consumer.steps) {
     auto checked = check_entity_of_step(board, consumer, step);
     if (checked) continue;
-    const StatedStep stated = stated_step(consumer, step);
-    problems.push_back(
-        {"board." + consumer.drafted + '.' + std::string(stated.list()) + '.' + std::to_string(stated.place),
-         std::move(checked.error())});
+    problems.push_back({path_of_step(board, consumer, step), std::move(checked.error())});
   }
 }
 
@@ -162,8 +159,8 @@ void group_entities(Board& board, std::vector<BoardProblem>& problems) {
 }
 
 void lay_out_cells(Board& board) {
-  for (const Part& part : board.parts) {
-    if (board.tests_newer) lock_conditional_writes(board, part);
+  for (const BoardHandler& handler : board.handlers) {
+    if (board.tests_newer) lock_conditional_writes(board, handler);
   }
   std::size_t cells = 0;
   for (EntityGroup& group : board.entity_groups) {
@@ -178,9 +175,9 @@ void lay_out_cells(Board& board) {
 
 void lay_out_entity_steps(Board& board, std::vector<BoardProblem>& problems) {
   board.tracks_arrivals = board.shares_entities && board.has_versions;
-  for (Part& part : board.parts) {
-    lay_out_reads(board, part);
-    if (&board.parts[part.first_replica] == &part) check_entity_steps(board, part, problems);
+  for (BoardHandler& handler : board.handlers) {
+    lay_out_reads(board, handler);
+    if (is_first_replica(board, handler)) check_entity_steps(board, handler, problems);
   }
   board.arrivals_at = board.record_rows;
   if (board.tracks_arrivals) board.record_rows += std::size_t{board.entities} + board.jobs;

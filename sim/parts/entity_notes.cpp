@@ -10,8 +10,8 @@ namespace {
 
 // A total or a value that the jobs of both producers write, with one name in one store; or null.
 const Effect* common_effect(const Board& board, const Part& one, const Part& other) {
-  for (const Effect& own : board.effects_of(one)) {
-    for (const Effect& theirs : board.effects_of(other)) {
+  for (const Effect& own : board.effects_of_source(one)) {
+    for (const Effect& theirs : board.effects_of_source(other)) {
       const bool is_alike = (own.has_total && theirs.has_total) || (own.sets && theirs.sets);
       if (is_alike && own.name == theirs.name && own.holder == theirs.holder) return &own;
     }
@@ -44,7 +44,7 @@ Sentence doubt_about_separate_entities(const Board& board, const Part& users) {
 // One producer adds to a total that another one sets, or writes without an amount.
 Sentence doubt_about_mixed_writes(const Board& board, const EntityColumn& column) {
   const auto effect_of = [&board](EntityColumn::Writer writer) -> const Effect& {
-    return board.effects_of(board.parts[index(writer.producer)])[writer.effect];
+    return board.effects_of_source(board.parts[index(writer.producer)])[writer.effect];
   };
   const auto adds = [&](EntityColumn::Writer writer) { return effect_of(writer).has_total; };
   const auto other = std::find_if_not(column.writers.begin(), column.writers.end(), adds);
@@ -67,7 +67,7 @@ Sentence doubt_about_tied_versions(const Board& board, const Part& users, const 
   if (std::none_of(column.writers.begin(), column.writers.end(), is_own)) return {};
   for (const EntityColumn::Writer writer : column.writers) {
     const Part& other = board.parts[index(writer.producer)];
-    const Effect& effect = board.effects_of(other)[writer.effect];
+    const Effect& effect = board.effects_of_source(other)[writer.effect];
     if (!is_own(writer) && effect.sets && first_arrival_of(other) == first_arrival_of(users))
       return {
           R"(shares the value `{1}` with `{2}`, and both start at one instant, so the order in the file decides which job is newer; set "arrivals")",
@@ -95,7 +95,7 @@ Sentence doubt_about_sharing(const Board& board, std::size_t producer) {
           {board.parts[index(group.producers.front())].drafted}};
 }
 
-Sentence doubt_about_entity_step(const Board& board, const Part& consumer, const BoardStep& step) {
+Sentence doubt_about_entity_step(const Board& board, const BoardHandler& consumer, const BoardStep& step) {
   if (step.role == StepRole::calls && step.sets && !step.undoes &&
       board.effects_of(consumer)[step.effect].is_charge())
     return R"(has "does": "set" on a charge, so no second charge counts as a duplicate)";

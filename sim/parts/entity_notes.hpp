@@ -8,6 +8,6 @@ namespace ackboard {
 // ParamSpec::in_vain of a producer's `entities`.
 Sentence doubt_about_sharing(const Board& board, std::size_t producer);
 
-Sentence doubt_about_entity_step(const Board& board, const Part& consumer, const BoardStep& step);
+Sentence doubt_about_entity_step(const Board& board, const BoardHandler& consumer, const BoardStep& step);
 
 }  // namespace ackboard

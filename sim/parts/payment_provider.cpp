@@ -35,6 +35,7 @@ std::span<const ParamSpec> provider_params() {
          .type = ParamType::part,
          .meaning = "The broker to which the provider sends an event for each charge. No link is needed.",
          .unset = "none"}));
+    all.push_back(param<ConsumerParams, &ConsumerParams::topic>(topic_spec("The topic of those events.")));
     return all;
   }();
   return specs;
@@ -48,6 +49,8 @@ void check_provider(const Board& board, PartId id, std::vector<PartKind::Complai
     complaints.push_back({"notifies", {"is not a part of this board: `{1}`", {params.notifies}}});
   if (notified && board.parts[index(*notified)].role != Role::broker)
     complaints.push_back({"notifies", {"is `{1}`, which is not a broker", {params.notifies}}});
+  if (params.notifies.empty() && !params.topic.empty())
+    complaints.push_back({"topic", R"(needs "notifies", the broker that gets the provider's events)"});
   if (board.parts[index(id)].role == Role::called) return;
   check_consumer(board, id, complaints);
   const char* setting = params.concurrency  ? "concurrency"
@@ -86,8 +89,8 @@ std::span<const ParamSpec> worker_params() {
   return specs;
 }
 
-std::uint32_t held_by_consumer(Simulation& simulation, PartId part) {
-  return Consumer(simulation, part).held();
+std::uint32_t held_by_consumer(Simulation& simulation, PartId part, LinkId link) {
+  return Consumer(simulation, part).held(link);
 }
 
 }  // namespace
@@ -129,9 +132,9 @@ const StoreKind payment_provider_store{part_kind<ConsumerParams, ConsumerState>(
 extern const PartKind worker_part;
 const PartKind worker_part = part_kind<ConsumerParams, ConsumerState>({
     .name = "worker",
-    .meaning =
-        "A consumer: it runs a handler for each delivery, which can write to a database, call external "
-        "services and publish.",
+    .meaning = "A consumer or service: it runs a handler for each delivery, which can write to a database, "
+               "call external "
+               "services and publish.",
     .role = Role::consumer,
     .params = worker_params,
     .lacks = refused_by_runtime,

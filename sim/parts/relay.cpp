@@ -47,7 +47,7 @@ class Relay {
       : simulation_(simulation),
         state_(simulation.state()),
         part_id_(part),
-        broker_(simulation.board().parts[index(part)].links.front()),
+
         database_(simulation.board().parts[index(part)].links.back()),
         params_(simulation.params<RelayParams>(part)),
         own_(simulation.part_state<RelayState>(part)) {}
@@ -71,8 +71,8 @@ class Relay {
         return;
       case Signal::confirm_overdue:
         own_.timer = kNone;
-        if (event.aux != kAfterRefusal && closes_at_confirm_timeout(simulation_.board(), broker_))
-          return close_at_confirm_timeout(simulation_, broker_, submission(own_.next).entry);
+        if (event.aux != kAfterRefusal && closes_at_confirm_timeout(simulation_.board(), next_link()))
+          return close_at_confirm_timeout(simulation_, next_link(), submission(own_.next).entry);
         return publish();
       default:
         return;
@@ -82,8 +82,9 @@ class Relay {
   // What it had asked or published over that connection is asked and published once more.
   void on_connection(LinkId link, bool up, EntryId /*cause*/) {
     const bool publishes = own_.next != kNone && own_.next < own_.end;
-    if (link == broker_ && up) own_.buffers_since = kNever;
-    if (link == broker_ && publishes) {
+    const bool is_awaited = publishes && link == next_link();
+    if (up && link != database_ && (is_awaited || !publishes)) own_.buffers_since = kNever;
+    if (is_awaited) {
       forget_timer();
       up ? publish() : await_connection();
     } else if (link == database_ && up && !publishes) {
@@ -110,6 +111,13 @@ class Relay {
   SubmissionRow& submission(std::uint32_t row) {
     return state_.submissions[index(state_.outbox[row].submission)];
   }
+  // The link to the broker of the row that it publishes.
+  LinkId next_link() {
+    const Board& board = simulation_.board();
+    return board.link_between(board.parts[index(part_id_)],
+                              board.route_of(submission(own_.next).destination).broker, Talk::publishing);
+  }
+
   bool is_of_now(const Event& event) {
     const LinkRow& row = connection(event.link);
     return row.client_up && row.client_session == event.session;
@@ -174,28 +182,29 @@ class Relay {
   }
 
   void publish() {
-    const bool is_up = connection(broker_).client_up;
+    const LinkId broker = next_link();
+    const bool is_up = connection(broker).client_up;
     if (!is_up && (params_.confirms || time_left_in_buffer() > 0s)) return await_connection();
     SubmissionRow& row = submission(own_.next);
-    RelayedRow& relayed = simulation_.relayed_row(row.job, link(broker_).server);
+
     row.state = SubmissionState::unconfirmed;
     row.last_published = simulation_.now();
     ++row.publishes;
-    const Passage whose{.job = row.job, .copy = ++relayed.publishes};
-    row.entry = simulation_.note(What::published, part_id_, row.job, kNoMessage, whose.copy, row.entry,
-                                 link_detail(broker_));
+    const Passage whose = simulation_.passage_of(row, simulation_.count_publish(row));
+    row.entry =
+        simulation_.note_publish(What::published, part_id_, row, whose.copy, row.entry, link_detail(broker));
     EntryId entry = row.entry;
     row.lacks_confirm = !params_.confirms;
     if (!is_up) {
-      simulation_.note(What::publish_lost, part_id_, row.job, kNoMessage, whose.copy, entry);
+      simulation_.note_publish(What::publish_lost, part_id_, row, whose.copy, entry);
       return go_to_next();
     }
     if (params_.confirms)
       own_.timer =
           simulation_.schedule(kConfirmTimeout, {.part = part_id_, .signal = Signal::confirm_overdue});
     const Event event{.signal = Signal::publish_arrives,
-                      .link = broker_,
-                      .session = connection(broker_).client_session,
+                      .link = broker,
+                      .session = connection(broker).client_session,
                       .subject = static_cast<std::uint32_t>(state_.outbox[own_.next].submission),
                       .number = whose.copy};
     simulation_.send(Crossing::publish, event, entry, [&whose] { return whose; });
@@ -225,7 +234,7 @@ class Relay {
   Simulation& simulation_;
   State& state_;
   PartId part_id_;
-  LinkId broker_, database_;
+  LinkId database_;
   const RelayParams& params_;
   RelayState& own_;
 };
@@ -288,8 +297,7 @@ void check_relay(const Board& board, PartId id, std::vector<PartKind::Complaint>
           {board.parts[index(link.client)].drafted}}});
     break;
   }
-  if (const auto brokers = count(Talk::publishing); brokers != 1)
-    complaints.push_back({"", {"needs exactly one link to a broker; it has {1}", {std::to_string(brokers)}}});
+  if (count(Talk::publishing) == 0) complaints.push_back({"", "needs a link to a broker"});
 }
 
 void lay_out_relay(Board& board, PartId id) {
@@ -306,7 +314,8 @@ void lay_out_relay(Board& board, PartId id) {
 extern const PartKind relay_part;
 const PartKind relay_part = part_kind<RelayParams, RelayState>({
     .name = "relay",
-    .meaning = "An outbox relay: it publishes the unsent rows of a database's outbox to a broker, in order, "
+    .meaning = "An outbox relay: it publishes the unsent rows of a database's outbox to their brokers, in "
+               "one order, "
                "and has no cursor that could skip a late commit.",
     .role = Role::relay,
     .params = relay_params,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/courses.hpp"
 #include "sim/param.hpp"
 #include "sim/search/timers.hpp"
 #include "sim/simulation.hpp"
@@ -136,21 +137,22 @@ class Scheduler {
   void publish(JobId job) {
     const LinkId link = part_.links.front();
     if (!state_.links[index(link)].client_up) return;
-    const PartId broker = board_.links[index(link)].server;
-    const bool has_users = broker == board_.origin_of(part_);
-    state_.counters.publishes += std::uint64_t{has_users};
-    const Passage whose{.job = job,
-                        .copy = ++(has_users ? state_.jobs[index(job)].publishes
-                                             : simulation_.relayed_row(job, broker).publishes)};
+    SubmissionRow row{.job = job, .state = SubmissionState::accepted, .destination = part_.destination};
+    const bool is_entry = board_.route_of(row.destination).is_entry();
+    state_.counters.publishes += std::uint64_t{is_entry};
+    const Passage whose = simulation_.passage_of(
+        row, is_entry ? ++state_.jobs[index(job)].publishes : simulation_.count_publish(row));
     simulation_.reach().parts[index(id_)].has_selected = true;
+    note_recovery(simulation_, job);
     EntryId entry = simulation_.note(What::selected, id_, job, kNoMessage, 0, kNoEntry);
-    entry = simulation_.note(What::published, id_, job, kNoMessage, whose.copy, entry, link_detail(link));
+    row.entry = entry =
+        simulation_.note_publish(What::published, id_, row, whose.copy, entry, link_detail(link));
     const Event event{.signal = Signal::publish_arrives,
                       .link = link,
                       .session = state_.links[index(link)].client_session,
                       .subject = static_cast<std::uint32_t>(state_.submissions.size()),
                       .number = whose.copy};
-    state_.submissions.push_back({.job = job, .entry = entry, .state = SubmissionState::accepted});
+    state_.submissions.push_back(row);
     simulation_.send(Crossing::publish, event, entry, [&whose] { return whose; });
   }
 
@@ -199,6 +201,8 @@ std::span<const ParamSpec> scheduler_params() {
            .most = std::int64_t{100},
            .meaning = "Number of processes. Each scans by itself, so each publishes every selected job.",
            .source = "the simplest deployment"}),
+      param<SchedulerParams, &SchedulerParams::topic>(
+          topic_spec("The topic of the messages that a scan publishes.")),
   };
   return specs;
 }
@@ -226,12 +230,10 @@ void lay_out_scheduler(Board& board, PartId id) {
     longest = std::max(longest, memory == kEndless ? 0s : memory);
   };
   add(board.longest_memory);
-  for (const Part& each : board.parts) {
-    for (const BoardStep& step : each.steps) {
-      if (step.key != KeyOf::none)
-        add(board.parts[index(board.key_spaces[step.key_space].keeper)].key_lifetime);
-      add(marker_lifetime(board, step));
-    }
+  for (const BoardStep& step : board.all_steps()) {
+    if (step.key != KeyOf::none)
+      add(board.parts[index(board.key_spaces[step.key_space].keeper)].key_lifetime);
+    add(marker_lifetime(board, step));
   }
 }
 
@@ -240,10 +242,9 @@ void lay_out_scheduler(Board& board, PartId id) {
 [[gnu::noinline]] void tell_schedulers(Simulation& simulation, JobId job) {
   const Board& board = simulation.board();
   if (board.schedulers.empty()) return;
-  const PartId origin = board.origin_of(board.users_of(job));
+  const GroupId group = board.users_of(job).group;
   for (const PartId part : board.schedulers) {
-    if (board.parts[index(simulation.view(part).first_link->server)].origin == origin)
-      Scheduler(simulation, part).on_change(job);
+    if (board.parts[index(part)].group == group) Scheduler(simulation, part).on_change(job);
   }
 }
 

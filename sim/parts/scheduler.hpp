@@ -10,7 +10,7 @@ namespace ackboard {
 
 struct SchedulerParams {
   Duration every = 1min, older_than{};
-  std::string if_true, unless;
+  std::string if_true, unless, topic;
   std::int64_t replicas = 1;
 
   // These follow from the board.

@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
+#include "sim/parts/case_layout.hpp"
 #include "sim/parts/effect_layout.hpp"
-#include "sim/parts/end_rule_layout.hpp"
 #include "sim/statuses.hpp"
 
 namespace ackboard {
@@ -26,7 +26,7 @@ std::vector<std::string> status_names(const std::vector<Effect>& effects) {
 }
 
 // Fails if the step, which has an effect, does not fit the statuses of its jobs.
-std::expected<void, Sentence> check_status_of_step(const Board& board, const Part& worker,
+std::expected<void, Sentence> check_status_of_step(const Board& board, const BoardHandler& worker,
                                                    const HandlerStep& step) {
   const std::vector<Effect>& effects = board.effects_of(worker);
   const Effect own = effect_of_step(board, worker, step);
@@ -44,11 +44,10 @@ std::expected<void, Sentence> check_status_of_step(const Board& board, const Par
       {board.parts[index(own.holder)].drafted, board.parts[index(holder)].drafted}});
 }
 
-void resolve_guard(const Board& board, const Part& worker, BoardStep& step,
+void resolve_guard(const Board& board, const BoardHandler& worker, BoardStep& step,
                    std::vector<BoardProblem>& problems) {
   const StatedStep stated = stated_step(worker, step);
-  const std::string path =
-      "board." + worker.drafted + '.' + std::string(stated.list()) + '.' + std::to_string(stated.place);
+  const std::string path = path_of_step(board, worker, step);
   if (auto checked = check_status_of_step(board, worker, stated.step); !checked)
     problems.push_back({path, std::move(checked.error())});
   const std::vector<Effect>& effects = board.effects_of(worker);
@@ -76,18 +75,20 @@ void add_flow_work(const Board& board, StatusRules::Step& next, const BoardStep&
   next.undoes = step.undoes;
   if (step.from.empty()) next.from.set();
   for (const std::uint8_t status : step.from) next.from[status] = true;
-  for (const PartId broker : brokers_fed_by(board, step)) {
-    const std::vector<QueueId>& queues = board.parts[index(broker)].queues;
-    next.feeds.insert(next.feeds.end(), queues.begin(), queues.end());
-  }
+  for (const Route::Taker& taker : board.takers_after(step)) next.feeds.push_back(taker.subscriber);
 }
 
-std::vector<StatusRules::Step> flow_steps(const Board& board, std::span<const BoardStep> steps) {
+std::vector<StatusRules::Step> flow_steps(const Board& board, const EndRules& rules,
+                                          std::span<const BoardStep> steps) {
+  bool is_of_other_case = false;
   std::vector<StatusRules::Step> flow, at_commit;
   StatusRules::Step next;
   for (const BoardStep& step : steps) {
     if (step.role == StepRole::tests) {
       add_flow_condition(next, step);
+      is_of_other_case = is_of_other_case || excludes_case(board, step, rules);
+    } else if (std::exchange(is_of_other_case, false)) {
+      next = {};
     } else if (step.role == StepRole::closes) {
       flow.insert(flow.end(), at_commit.begin(), at_commit.end());
       at_commit.clear();
@@ -99,12 +100,12 @@ std::vector<StatusRules::Step> flow_steps(const Board& board, std::span<const Bo
   return flow;
 }
 
-// The consumers of a queue share their transitions, but two steps of one worker never do.
-void number_transitions(Part& worker, QueueId queue, std::vector<StatusRules::Transition>& all) {
+// Competing handlers share their transitions, but two steps of one handler never do.
+void number_transitions(BoardHandler& worker, std::vector<StatusRules::Transition>& all) {
   std::set<std::size_t> taken;
   for (BoardStep& step : worker.steps) {
     if (!step.kind->sets_status) continue;
-    const StatusRules::Transition own{queue, step.effect, stated_step(worker, step).is_giving_up};
+    const StatusRules::Transition own{worker.subscriber, step.effect, stated_step(worker, step).is_giving_up};
     std::size_t at = 0;
     while (at < all.size() && (all[at] != own || taken.contains(at))) ++at;
     if (at == all.size()) all.push_back(own);
@@ -113,29 +114,25 @@ void number_transitions(Part& worker, QueueId queue, std::vector<StatusRules::Tr
   }
 }
 
-void add_flows_of(const Board& board, Part& worker, StatusRules& rules) {
-  const QueueId queue = board.links[index(worker.links.front())].queue;
-  number_transitions(worker, queue, rules.transitions);
-  // All consumers of a queue have the same effects, so the first stands for the others.
-  if (board.queues[index(queue)].consumers.front() != worker.links.front()) return;
-  const std::span<const BoardStep> handler = worker.handler(),
-                                   giving_up = std::span(worker.steps).subspan(worker.handler_steps);
-  rules.flows.push_back({queue, true, flow_steps(board, handler)});
-  rules.flows.push_back({queue, false, flow_steps(board, giving_up)});
+void add_flows_of(const Board& board, const BoardHandler& worker, EndRules& rules) {
+  // Competing handlers have the same effects, so the first stands for the others.
+  if (&board.handler_of(worker.subscriber) != &worker) return;
+  const std::span<const BoardStep> giving_up = std::span(worker.steps).subspan(worker.handler_steps);
+  rules.statuses.flows.push_back({worker.subscriber, true, flow_steps(board, rules, worker.handler())});
+  rules.statuses.flows.push_back({worker.subscriber, false, flow_steps(board, rules, giving_up)});
 }
 
 }  // namespace
 
-bool writes_status(const Part& part) {
-  if (part.role != Role::consumer) return false;
-  const std::vector<StatedStep> steps = stated_steps(part);
+bool writes_status(const BoardHandler& handler) {
+  const std::vector<StatedStep> steps = stated_steps(handler);
   return std::any_of(steps.begin(), steps.end(),
                      [](const StatedStep& each) { return each.step.kind->sets_status; });
 }
 
 void add_first_statuses(Board& board) {
-  for (Part& origin : board.parts) {
-    std::vector<Effect>& effects = origin.effects;
+  for (JobGroup& group : board.groups) {
+    std::vector<Effect>& effects = group.effects;
     const auto some =
         std::find_if(effects.begin(), effects.end(), [](const Effect& each) { return each.is_status; });
     if (some == effects.end() || find_status(effects, kFirstStatus) != effects.end()) continue;
@@ -151,27 +148,40 @@ void add_first_statuses(Board& board) {
 
 void resolve_guards(Board& board, std::vector<BoardProblem>& problems) {
   std::vector<BoardProblem> of_replicas;
-  for (Part& part : board.parts) {
-    for (BoardStep& step : part.steps) {
+  for (BoardHandler& handler : board.handlers) {
+    for (BoardStep& step : handler.steps) {
       if (has_effect(step.role))
-        resolve_guard(board, part, step, &board.parts[part.first_replica] == &part ? problems : of_replicas);
+        resolve_guard(board, handler, step, is_first_replica(board, handler) ? problems : of_replicas);
     }
   }
 }
 
-StatusRules lay_out_transitions(Board& board, const Part& origin, std::vector<BoardProblem>& problems) {
-  StatusRules rules;
-  for (std::size_t at = 0; at < origin.effects.size(); ++at) rules.all[at] = origin.effects[at].is_status;
-  if (rules.all.none()) return rules;
-  rules.first = static_cast<std::uint8_t>(find_status(origin.effects, kFirstStatus) - origin.effects.begin());
-  rules.entries = origin.queues;
-  for (Part& part : board.parts) {
-    if (part.role == Role::consumer && board.origin_of(part) == origin.origin)
-      add_flows_of(board, part, rules);
+void lay_out_transitions(Board& board, GroupId id, std::vector<BoardProblem>& problems) {
+  JobGroup& group = board.groups[index(id)];
+  StatusRules common;
+  for (std::size_t at = 0; at < group.effects.size(); ++at) common.all[at] = group.effects[at].is_status;
+  if (common.all.none()) return;
+  common.first = static_cast<std::uint8_t>(find_status(group.effects, kFirstStatus) - group.effects.begin());
+  for (BoardHandler& handler : board.handlers) {
+    if (handler.group == id) number_transitions(handler, common.transitions);
   }
-  if (rules.transitions.size() > kMostTransitions)
-    problems.push_back({"board", "has more than 32 different status steps per job"});
-  return rules;
+  if (common.transitions.size() > kMostTransitions)
+    return problems.push_back({"board", "has more than 32 different status steps per job"});
+  for (EndRules& rules : group.end_rules) {
+    // In a group with several entries, the jobs of one may never meet a status.
+    if (EffectSet(rules.reachable & common.all).reset(common.first).none() && group.end_rules.size() > 1) {
+      rules.end &= ~common.all;
+      continue;
+    }
+    rules.statuses = common;
+    for (const RouteId route : rules.entries) {
+      for (const Route::Taker& taker : board.routes[index(route)].takers)
+        rules.statuses.entries.push_back(taker.subscriber);
+    }
+    for (const BoardHandler& handler : board.handlers) {
+      if (handler.group == id) add_flows_of(board, handler, rules);
+    }
+  }
 }
 
 }  // namespace ackboard

@@ -7,7 +7,7 @@
 
 namespace ackboard {
 
-bool writes_status(const Part& part);
+bool writes_status(const BoardHandler& handler);
 
 // Adds kFirstStatus to the effects of the jobs that have a status, and reserves their rows.
 void add_first_statuses(Board& board);
@@ -15,7 +15,7 @@ void add_first_statuses(Board& board);
 // Fills in BoardStep::from. It reports unknown statuses, and steps that treat a status as an ordinary effect.
 void resolve_guards(Board& board, std::vector<BoardProblem>& problems);
 
-// Derives the rules for the jobs of that broker, and fills in BoardStep::transition.
-StatusRules lay_out_transitions(Board& board, const Part& origin, std::vector<BoardProblem>& problems);
+// Fills in EndRules::statuses of the group, and BoardStep::transition.
+void lay_out_transitions(Board& board, GroupId group, std::vector<BoardProblem>& problems);
 
 }  // namespace ackboard

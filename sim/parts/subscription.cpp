@@ -13,33 +13,16 @@ ACKBOARD_INLINE bool Subscription::receive(const Event& event) {
   row.client_side = ClientSide::buffered;
   row.entry = simulation_.note_of(What::received, part_id_, event.subject, event.cause);
   buffer(event.subject);
-  if (!params_.renew_every) return true;
-  if (params_.max_renewal.value_or(kEndless) != kEndless) row.received = simulation_.now();
+  if (!settings().renew_every) return true;
+  if (settings().max_renewal.value_or(kEndless) != kEndless) row.received = simulation_.now();
   schedule_renewal();
   return true;
-}
-
-void Subscription::buffer(std::uint32_t delivery) {
-  delivery_row(delivery).next_buffered = kNone;
-  (state_.first_buffered == kNone ? state_.first_buffered
-                                  : delivery_row(state_.last_buffered).next_buffered) = delivery;
-  state_.last_buffered = delivery;
-}
-
-void Subscription::drop_buffered(std::uint32_t first, EntryId cause) {
-  for (std::uint32_t at = first; at != kNone; at = delivery_row(at).next_buffered) drop(at, cause);
-}
-
-void Subscription::drop(std::uint32_t delivery, EntryId cause) {
-  DeliveryRow& row = delivery_row(delivery);
-  row.client_side = ClientSide::lost;
-  row.entry = simulation_.note_of(What::discarded, part_id_, delivery, cause);
 }
 
 // As a whole, or with a list of what failed. Each delivery is settled in the name of its attempt, which is
 // over.
 void Subscription::settle_batch(AttemptRow& row, bool has_failed) {
-  const OnFailure on_failure = has_failed ? OnFailure{row.failure} : params_.on_failure;
+  const OnFailure on_failure = has_failed ? OnFailure{row.failure} : settings().on_failure;
   std::uint32_t at = row.batch;
   row.batch = kNone;
   state_.settles_batch = true;
@@ -55,11 +38,11 @@ void Subscription::settle_batch(AttemptRow& row, bool has_failed) {
     if (row.holds_place) free_place(row);
   }
   state_.settles_batch = false;
-  if (link_.has_positions && !params_.commit_every) commit_positions();
+  if (link_.has_positions && !settings().commit_every) commit_positions();
 }
 
 void Subscription::settle_failed(AttemptRow& row, OnFailure then) {
-  if (row.acknowledged && (!params_.puts_back || then == OnFailure::ack)) return;
+  if (row.acknowledged && (!settings().puts_back || then == OnFailure::ack)) return;
   if (then == OnFailure::ack) return acknowledge(row, true);
   if (then == OnFailure::requeue) give_back(row, AcknowledgmentAux::gives_back);
   if (then == OnFailure::refuse) give_back(row, AcknowledgmentAux::refuses);
@@ -74,8 +57,9 @@ void Subscription::flush_if_idle() {
 ACKBOARD_INLINE bool Subscription::can_settle(std::uint32_t delivery) {
   const LinkRow& link = connection();
   if (!link.client_up) return false;
-  return delivery_row(delivery).session == link.client_session || link_.has_positions || params_.puts_back ||
-         (link_.protocol->needs_lease && params_.on_connection_loss == OnConnectionLoss::finish_running);
+  return delivery_row(delivery).session == link.client_session || link_.has_positions ||
+         settings().puts_back ||
+         (link_.protocol->needs_lease && settings().on_connection_loss == OnConnectionLoss::finish_running);
 }
 
 void Subscription::acknowledge(AttemptRow& row, bool ends) {
@@ -88,7 +72,7 @@ void Subscription::acknowledge(AttemptRow& row, bool ends) {
   note(What::acknowledged, row);
   if (link_.has_positions) return keep_position(row.delivery, row.entry);
   if (!can_settle(row.delivery)) return void(note(What::settled_nothing, row));  // its connection is gone
-  if (params_.ack_every > 1 && !state_.settles_batch) return acknowledge_later(row);
+  if (settings().ack_every > 1 && !state_.settles_batch) return acknowledge_later(row);
   const bool keeps_place = !ends && link_.is_read;
   if (!keeps_place) row.holds_place = false;
   const auto aux = keeps_place ? AcknowledgmentAux::keeps_place : AcknowledgmentAux::settles;
@@ -114,21 +98,21 @@ ACKBOARD_INLINE Sent Subscription::send_acknowledgment(std::uint32_t id, Acknowl
 void Subscription::acknowledge_later(const AttemptRow& row) {
   delivery_row(row.delivery).entry = row.entry;
   delivery_row(row.delivery).in_batch = InBatch::to_acknowledge;
-  state_.last_kept = row.delivery;
-  if (++state_.kept >= params_.ack_every) acknowledge_kept();
+  connection().last_kept = row.delivery;
+  if (++connection().kept >= settings().ack_every) acknowledge_kept();
 }
 
 void Subscription::acknowledge_kept() {
-  state_.kept = 0;
-  DeliveryRow& last = delivery_row(state_.last_kept);
-  if (can_settle(state_.last_kept))
-    send_acknowledgment(state_.last_kept, AcknowledgmentAux::settles_all, last.entry);
+  connection().kept = 0;
+  DeliveryRow& last = delivery_row(connection().last_kept);
+  if (can_settle(connection().last_kept))
+    send_acknowledgment(connection().last_kept, AcknowledgmentAux::settles_all, last.entry);
 }
 
 // Who is to give partitions up still has that to do: a client that does not commit by itself does not do so
 // for that either.
 bool Subscription::is_idle() {
-  if (state_.first_buffered != kNone || state_.gives_up) return false;
+  if (state_.first_buffered != kNone || connection().gives_up) return false;
   for (const AttemptRow& row : workers()) {
     if (row.is_active()) return false;
   }
@@ -136,21 +120,22 @@ bool Subscription::is_idle() {
 }
 
 void Subscription::schedule_renewal() {
-  if (state_.renewal_pending) return;
-  state_.renewal_pending = true;
-  simulation_.schedule(*params_.renew_every,
-                       {.part = part_id_, .signal = Signal::renewal_due, .number = process()});
+  if (connection().renewal_pending) return;
+  connection().renewal_pending = true;
+  simulation_.schedule(
+      *settings().renew_every,
+      {.part = part_id_, .signal = Signal::renewal_due, .link = link_id_, .number = process()});
 }
 
 // Returns false once the delivery has been held for `max_renewal`.
 bool Subscription::renew(std::uint32_t delivery, bool is_wanted) {
   const DeliveryRow& row = delivery_row(delivery);
-  const Time end = later(row.received, params_.max_renewal.value_or(kEndless));
+  const Time end = later(row.received, settings().max_renewal.value_or(kEndless));
   if (simulation_.now() < end) {
     if (is_wanted && can_settle(delivery)) tell_broker(delivery, AcknowledgmentAux::renews, row.entry);
     return true;
   }
-  if (is_wanted && simulation_.now() - end < params_.renew_every)
+  if (is_wanted && simulation_.now() - end < settings().renew_every)
     simulation_.note_of(What::renewal_ended, part_id_, delivery, row.entry);
   return false;
 }
@@ -158,16 +143,17 @@ bool Subscription::renew(std::uint32_t delivery, bool is_wanted) {
 // Another thread of the client asks for more time as long as there is something to ask it for.
 void Subscription::on_renewal_due(const Event& event) {
   if (event.number != process()) return;
-  state_.renewal_pending = false;
+  connection().renewal_pending = false;
   bool goes_on = false;
   const auto renew_waiting = [&](std::uint32_t first) {
     for (std::uint32_t at = first; at != kNone; at = delivery_row(at).next_buffered) {
+      if (!is_own(at)) continue;
       goes_on = renew(at, params_.renews == Renews::held) || goes_on;
       if (goes_on && params_.renews != Renews::held) return;
     }
   };
   for (const AttemptRow& row : workers()) {
-    if (!row.is_active()) continue;
+    if (!row.is_active() || !is_own(row.delivery)) continue;
     goes_on = renew(row.delivery, !row.acknowledged) || goes_on;
     if (row.batch != kNone) renew_waiting(delivery_row(row.delivery).next_buffered);
   }
@@ -188,7 +174,7 @@ void Subscription::give_back(AttemptRow& row, AcknowledgmentAux how) {
   if (!can_settle(row.delivery)) return;
   row.holds_place = false;
   tell_broker(row.delivery, how, row.entry);
-  if (params_.commits == Commits::lowest_open) advance_watermark(row.delivery, InBatch::refused);
+  if (settings().commits == Commits::lowest_open) advance_watermark(row.delivery, InBatch::refused);
 }
 
 void Subscription::tell_broker(std::uint32_t delivery, AcknowledgmentAux aux, EntryId cause) {

@@ -1,4 +1,5 @@
-// A consumer's side of the queue protocol: its buffer, acknowledgments, lease renewals and offsets.
+// A consumer's side of the protocol of one queue: its deliveries, acknowledgments, lease renewals and
+// offsets.
 #pragma once
 
 #include "sim/parts/consumer.hpp"
@@ -8,11 +9,12 @@ namespace ackboard {
 // Anything that sends can lose the connection, which may stop the attempt whose row was passed.
 class Subscription : ConsumerContext {
  public:
-  explicit Subscription(const ConsumerContext& consumer) : ConsumerContext(consumer) {}
+  Subscription(const ConsumerContext& consumer, LinkId link)
+      : ConsumerContext(consumer), link_id_(link), link_(link_at(link)) {}
 
   // Buffers the delivery. Returns false if it was dropped instead.
   bool receive(const Event& event);
-  void drop_buffered(std::uint32_t first, EntryId cause);
+
   // `ends`: no step of the handler follows.
   void acknowledge(AttemptRow& row, bool ends);
   void settle_failed(AttemptRow& row, OnFailure then);
@@ -33,8 +35,6 @@ class Subscription : ConsumerContext {
   std::span<PositionRow> positions();
 
  private:
-  void buffer(std::uint32_t delivery);
-  void drop(std::uint32_t delivery, EntryId cause);
   Sent send_acknowledgment(std::uint32_t delivery, AcknowledgmentAux aux, EntryId& entry);
   void acknowledge_later(const AttemptRow& row);
   void acknowledge_kept();
@@ -61,6 +61,12 @@ class Subscription : ConsumerContext {
 
   LinkRow& connection() { return link_row(link_id_); }
   [[nodiscard]] std::uint32_t process() const { return simulation_.state().parts[index(part_id_)].crashes; }
+  [[nodiscard]] const ClientSettings& settings() const { return link_.settings; }
+  bool is_own(std::uint32_t delivery) { return delivery_row(delivery).link == link_id_; }
+  void begin_to_give_up(EntryId cause);
+
+  const LinkId link_id_;
+  const Link& link_;
 };
 
 }  // namespace ackboard

@@ -7,18 +7,11 @@ namespace ackboard {
 
 template <class Which>
 void Subscription::drop_from_buffer(EntryId cause, Which which) {
-  std::uint32_t at = state_.first_buffered;
-  state_.first_buffered = state_.last_buffered = kNone;
-  while (at != kNone) {
-    const std::uint32_t delivery = at;
-    at = delivery_row(delivery).next_buffered;
-    if (which(message_of(delivery))) {
-      drop(delivery, cause);
-      tell_broker(delivery, AcknowledgmentAux::frees_place, cause);
-    } else {
-      buffer(delivery);
-    }
-  }
+  take_from_buffer([&](std::uint32_t delivery) { return is_own(delivery) && which(message_of(delivery)); },
+                   [&](std::uint32_t delivery) {
+                     drop(delivery, cause);
+                     tell_broker(delivery, AcknowledgmentAux::frees_place, cause);
+                   });
 }
 
 PositionRow& Subscription::position_of(std::uint32_t delivery) {
@@ -34,19 +27,20 @@ std::span<PositionRow> Subscription::positions() {
 // It must ask for more in time. Where the client library acknowledges, it does so for all that it hands out.
 void Subscription::begin_poll(std::uint32_t attempt, DeliveryId first) {
   row_at(attempt).poll_timer = simulation_.schedule(
-      params_.poll_timeout, {.part = part_id_, .signal = Signal::poll_overdue, .subject = attempt});
-  if (!params_.auto_ack) return;
+      params_.poll_timeout,
+      {.part = part_id_, .signal = Signal::poll_overdue, .link = link_id_, .subject = attempt});
+  if (!settings().auto_ack) return;
   std::uint32_t at = static_cast<std::uint32_t>(first);
   do {
     DeliveryRow& row = delivery_row(at);
     row.entry = simulation_.note_of(What::acknowledged, part_id_, at, row.entry);
     keep_position(at, row.entry);
-    at = takes_batches() ? row.next_buffered : kNone;
+    at = settings().batch > 1 ? row.next_buffered : kNone;
   } while (at != kNone);
 }
 
 void Subscription::keep_position(std::uint32_t delivery, EntryId entry) {
-  if (params_.commits == Commits::own_offset) return store_position(delivery, entry);
+  if (settings().commits == Commits::own_offset) return store_position(delivery, entry);
   delivery_row(delivery).entry = entry;
   advance_watermark(delivery, InBatch::acknowledged);
 }
@@ -57,7 +51,7 @@ void Subscription::advance_watermark(std::uint32_t delivery, InBatch outcome) {
   delivery_row(delivery).in_batch = outcome;
   const MessageRow& own = message_of(delivery);
   for (const AttemptRow& row : workers()) {
-    if (!row.is_active() || row.acknowledged || row.delivery == delivery) continue;
+    if (!row.is_active() || row.acknowledged || row.delivery == delivery || !is_own(row.delivery)) continue;
     const MessageRow& running = message_of(row.delivery);
     if (running.partition == own.partition && running.place < own.place &&
         delivery_row(row.delivery).broker_side == BrokerSide::unsettled)
@@ -90,19 +84,20 @@ void Subscription::store_position(std::uint32_t delivery, EntryId entry) {
   position.delivery = delivery;
   position.entry = entry;
   position.is_due = true;
-  state_.last_kept = delivery;
+  connection().last_kept = delivery;
   delivery_row(delivery).entry = entry;
-  if (params_.commit_every) return schedule_commit();
-  if (++state_.kept >= params_.ack_every && !state_.settles_batch) commit_positions();
+  if (settings().commit_every) return schedule_commit();
+  if (++connection().kept >= settings().ack_every && !state_.settles_batch) commit_positions();
 }
 
 // The client library commits by itself, whatever the handler does.
 void Subscription::schedule_commit() {
-  if (state_.commit_pending) return;
-  state_.commit_pending = true;
+  if (connection().commit_pending) return;
+  connection().commit_pending = true;
   const Duration age = simulation_.now() - kStart;
-  const Duration left = *params_.commit_every - age % *params_.commit_every;
-  simulation_.schedule(left, {.part = part_id_, .signal = Signal::commit_due, .number = process()});
+  const Duration left = *settings().commit_every - age % *settings().commit_every;
+  simulation_.schedule(
+      left, {.part = part_id_, .signal = Signal::commit_due, .link = link_id_, .number = process()});
 }
 
 // It reads when a worker is free, and learns that there is nothing left when a fetch comes back empty.
@@ -111,22 +106,24 @@ void Subscription::await_more() {
   simulation_.schedule(kEmptyFetch,
                        {.part = part_id_,
                         .signal = Signal::commit_due,
-                        .subject = static_cast<std::uint32_t>(delivery_row(state_.last_kept).message),
+                        .link = link_id_,
+                        .subject = static_cast<std::uint32_t>(delivery_row(connection().last_kept).message),
                         .number = process()});
 }
 
 void Subscription::on_commit_due(const Event& event) {
   if (event.number != process()) return;
-  if (params_.commit_every) {
-    state_.commit_pending = false;
+  if (settings().commit_every) {
+    connection().commit_pending = false;
     return commit_positions();
   }
-  const bool is_last = state_.kept > 0 && MessageId{event.subject} == delivery_row(state_.last_kept).message;
+  const bool is_last =
+      connection().kept > 0 && MessageId{event.subject} == delivery_row(connection().last_kept).message;
   if (is_last && is_idle()) commit_positions();
 }
 
 void Subscription::commit_positions() {
-  state_.kept = 0;
+  connection().kept = 0;
   if (!connection().client_up) return;  // as soon as it is connected again
   for (PositionRow& position : positions()) {
     if (!position.is_due) continue;
@@ -152,7 +149,7 @@ void Subscription::commit_positions() {
 void Subscription::on_topic_connected() {
   for (PositionRow& position : positions()) position.is_due = position.delivery != kNone;
   commit_positions();
-  if (state_.gives_up) give_up_partitions();
+  if (connection().gives_up) give_up_partitions();
 }
 
 // What has not begun is dropped, and read by whoever is next; what runs is finished.
@@ -164,20 +161,25 @@ bool Subscription::on_partitions_move(const Event& event) {
   drop_from_buffer(event.cause, [&](const MessageRow& message) {
     return !is_in || state.partitions[first + message.partition].moves;
   });
-  state_.gives_up = true;
-  state_.gives_up_for = event.cause;
+  begin_to_give_up(event.cause);
   return true;
+}
+
+void Subscription::begin_to_give_up(EntryId cause) {
+  if (!std::exchange(connection().gives_up, true)) ++state_.links_giving_up;
+  connection().gives_up_for = cause;
 }
 
 void Subscription::give_up_partitions() {
   for (const AttemptRow& row : workers()) {
-    if (row.is_active() || row.batch != kNone) return;
+    if ((row.is_active() || row.batch != kNone) && is_own(row.delivery)) return;
   }
   if (!connection().client_up) return;  // as soon as it is connected again
-  if (params_.commit_every) commit_positions();
-  state_.gives_up = false;
+  if (settings().commit_every) commit_positions();
+  connection().gives_up = false;
+  --state_.links_giving_up;
   for (PositionRow& position : positions()) position = {};
-  tell_group(MemberNews::ready, state_.gives_up_for);
+  tell_group(MemberNews::ready, connection().gives_up_for);
 }
 
 // Its heartbeats come all the same, for another thread sends them; but whoever does not ask for more for so
@@ -189,8 +191,7 @@ void Subscription::on_poll_overdue(const Event& event) {
       simulation_.note(What::polled_late, part_id_, kNoJob, kNoMessage, 0, row.entry, link_detail(link_id_));
   tell_group(MemberNews::leaves, late);
   drop_from_buffer(late, [](const MessageRow&) { return true; });
-  state_.gives_up = true;
-  state_.gives_up_for = late;
+  begin_to_give_up(late);
 }
 
 void Subscription::tell_group(MemberNews news, EntryId cause) {

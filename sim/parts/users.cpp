@@ -24,11 +24,10 @@ const BrokerParams& broker_of_users(const Board& board, std::size_t part) {
 }
 
 Sentence nobody_compares(const Board& board, std::size_t part) {
-  const PartId own = board.links[index(board.parts[part].links.front())].server;
-  bool compares = false;  // that one, or one behind it
-  for (std::uint16_t at = 0; at < board.parts.size(); ++at) {
-    if (board.parts[at].role != Role::broker || board.parts[at].origin != own) continue;
-    const auto& params = board.params<BrokerParams>(PartId{at});
+  bool compares = false;  // its own broker, or one behind it
+  for (const Route& route : board.routes) {
+    if (route.group != board.parts[part].group) continue;
+    const auto& params = board.params<BrokerParams>(route.broker);
     compares = compares || (params.drops_repeats_for && params.known_by == KnownBy::content);
   }
   return compares ? "" : "does nothing: no broker deduplicates by content";
@@ -88,17 +87,38 @@ ParamSpec entities_spec() {
           .get = get_entities};
 }
 
+void set_jobs(std::any& params, const Value& value) {
+  const auto* name = std::get_if<std::string_view>(&value);
+  set_param<UsersParams, &UsersParams::jobs>(params, name == nullptr ? value : Value{});
+  std::any_cast<UsersParams&>(params).jobs_of =
+      name == nullptr ? std::nullopt : std::optional(std::string(*name));
+}
+
+Value get_jobs(const std::any& params) {
+  const std::optional<std::string>& name = std::any_cast<const UsersParams&>(params).jobs_of;
+  return name ? Value{std::string_view(*name)} : get_param<UsersParams, &UsersParams::jobs>(params);
+}
+
+void set_publishes(std::any& params, const Value& value) {
+  set_param<UsersParams, &UsersParams::publishes>(params, value);
+  std::any_cast<UsersParams&>(params).states_publishes = true;
+}
+
 std::span<const ParamSpec> users_params() {
   static const std::vector<ParamSpec> specs{
-      param<UsersParams, &UsersParams::jobs>(
-          {.name = "jobs",
-           .type = ParamType::count,
-           .least = std::int64_t{1},
-           .most = std::int64_t{20'000'000},
-           .meaning = "Number of jobs. Required unless `arrivals` is a list.",
-           .source = "the scenario sets it",
-           .unset = "the length of `arrivals`",
-           .is_traffic = true}),
+      {.name = "jobs",
+       .type = ParamType::count,
+       .least = std::int64_t{1},
+       .most = std::int64_t{20'000'000},
+       .meaning =
+           "Number of jobs. Required unless `arrivals` is a list. With the name of another producer, this "
+           "one creates no jobs, and sends a later message for each job of that one.",
+       .source = "the scenario sets it",
+       .unset = "the length of `arrivals`",
+       .may_name_producer = true,
+       .is_traffic = true,
+       .set = set_jobs,
+       .get = get_jobs},
       param<UsersParams, &UsersParams::arrivals>(
           {.name = "arrivals",
            .type = ParamType::arrivals,
@@ -119,19 +139,23 @@ std::span<const ParamSpec> users_params() {
            .standard = Duration{5s},
            .least = Duration{1ms},
            .most = kLongestDuration,
-           .meaning = "How long the producer waits for a confirm before it publishes again.",
+           .meaning = "How long the producer waits for a confirm before it publishes again, or from one "
+                      "request to a worker until it repeats it.",
            .source = "RabbitMQ's tutorial on publisher confirms waits 5 s",
            .endless = "never",
            .in_vain = needs_confirms}),
-      param<UsersParams, &UsersParams::publishes>(
-          {.name = "publishes",
-           .type = ParamType::count,
-           .standard = std::int64_t{3},
-           .least = std::int64_t{1},
-           .most = std::int64_t{100},
-           .meaning = "Maximum publish attempts per job. After the last, the user gets an error.",
-           .source = "Ackboard's choice: two retries",
-           .in_vain = needs_confirms}),
+      {.name = "publishes",
+       .type = ParamType::count,
+       .standard = std::int64_t{3},
+       .least = std::int64_t{1},
+       .most = std::int64_t{100},
+       .meaning =
+           "Maximum publish attempts per job. After the last, the user gets an error. Unless this is set, "
+           "a request to a worker is repeated until it succeeds.",
+       .source = "Ackboard's choice: two retries",
+       .in_vain = needs_confirms,
+       .set = set_publishes,
+       .get = get_param<UsersParams, &UsersParams::publishes>},
       param<UsersParams, &UsersParams::reconnect_round_trips>(
           reconnect_spec(kToSelectConfirms, takes_no_round_trip)),
       param<UsersParams, &UsersParams::persistent>(
@@ -168,13 +192,81 @@ std::span<const ParamSpec> users_params() {
       param<UsersParams, &UsersParams::minimum>(
           total_spec("minimum", "The lowest value that a total may have. The condition `enough` tests it.",
                      "no minimum", kLargestTotal)),
+      param<UsersParams, &UsersParams::topic>(topic_spec("The topic of its messages or requests.")),
+      param<UsersParams, &UsersParams::cases>(
+          {.name = "cases",
+           .type = ParamType::cases,
+           .standard = std::vector<std::string>{},
+           .meaning =
+               "The jobs have these cases in turn. A case is a fact about a job, such as a declined card, "
+               "which a step tests with `if` and `unless`.",
+           .source = "all jobs take the same path",
+           .is_traffic = true}),
+      param<UsersParams, &UsersParams::delay>(
+          {.name = "delay",
+           .type = ParamType::duration,
+           .standard = Duration{0s},
+           .least = Duration::zero(),
+           .most = kLongestDuration,
+           .meaning = "If `jobs` names a producer: the time from a job's arrival to its later message.",
+           .source = "the scenario sets it",
+           .is_traffic = true}),
+      param<UsersParams, &UsersParams::if_case>(
+          {.name = "if",
+           .type = ParamType::name,
+           .meaning = "If `jobs` names a producer: only the jobs of this case get the later message.",
+           .unset = "every job",
+           .is_traffic = true}),
   };
   return specs;
+}
+
+void check_follower(const Board& board, const UsersParams& params, const std::string& name,
+                    std::vector<PartKind::Complaint>& complaints) {
+  std::vector<std::string> owners;
+  for (const Part& part : board.parts) {
+    const auto* other = std::any_cast<UsersParams>(&part.params);
+    if (other != nullptr && !other->jobs_of) owners.push_back(part.name);
+  }
+  if (!std::ranges::contains(owners, name))
+    return complaints.push_back(
+        {"jobs", {"is `{1}`, which is not a producer with jobs of its own", {name}}, name, owners});
+  const std::vector<std::string>& cases = board.params<UsersParams>(*board.find_part(name)).cases;
+  if (!params.if_case.empty() && !std::ranges::contains(cases, params.if_case))
+    complaints.push_back(
+        {"if", {"is `{1}`, which is not a case of `{2}`", {params.if_case, name}}, params.if_case, cases});
+  const char* own = params.arrivals != Arrivals{}           ? "arrivals"
+                    : !params.cases.empty()                 ? "cases"
+                    : params.entities || params.entities_of ? "entities"
+                    : params.amount                         ? "amount"
+                    : params.opening                        ? "opening"
+                    : params.minimum                        ? "minimum"
+                                                            : nullptr;
+  if (own != nullptr)
+    complaints.push_back(
+        {own, {"belongs to `{1}`, whose jobs this producer sends later messages for", {name}}});
+}
+
+void check_cases(const UsersParams& params, std::int64_t jobs, std::vector<PartKind::Complaint>& complaints) {
+  if (jobs > 0 && jobs < std::ssize(params.cases))
+    complaints.push_back({"jobs",
+                          {"is {1}, but there are {2} cases; each case needs a job",
+                           {std::to_string(jobs), std::to_string(params.cases.size())}}});
+  if (params.delay > 0s)
+    complaints.push_back(
+        {"delay", R"(needs "jobs" to name another producer; a broker has a "delay" for all its messages)"});
+  if (!params.if_case.empty()) complaints.push_back({"if", R"(needs "jobs" to name another producer)"});
 }
 
 void check_users(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
   const Part& part = board.parts[index(id)];
   const auto& params = board.params<UsersParams>(id);
+  if (part.links.size() != 1) {
+    complaints.push_back({"",
+                          {"needs exactly one link to a broker or a worker; it has {1}",
+                           {std::to_string(part.links.size())}}});
+  }
+  if (params.jobs_of) return check_follower(board, params, *params.jobs_of, complaints);
   const bool listed = params.arrivals.shape == Arrivals::Shape::times;
   const auto times = static_cast<std::int64_t>(params.arrivals.times.size());
   if (!params.jobs && !listed)
@@ -193,10 +285,7 @@ void check_users(const Board& board, PartId id, std::vector<PartKind::Complaint>
         {params.opening ? "opening" : "minimum", R"(needs "amount", which gives the entities totals)"});
   if (!params.entities_of && params.minimum > params.opening.value_or(0))
     complaints.push_back({"minimum", R"(is above "opening", so each total starts below it)"});
-  if (part.links.size() != 1) {
-    complaints.push_back(
-        {"", {"needs exactly one link to a broker; it has {1}", {std::to_string(part.links.size())}}});
-  }
+  check_cases(params, params.jobs.value_or(times), complaints);
 }
 
 void lay_out_users(Board& board, PartId id) {
@@ -207,7 +296,13 @@ void lay_out_users(Board& board, PartId id) {
       params.jobs ? *params.jobs : static_cast<std::int64_t>(params.arrivals.times.size()));
   board.jobs += part.jobs;
   part.amount = params.amount.value_or(0);
+  for (const std::string& name : params.cases) {
+    if (!std::ranges::contains(board.cases, name)) board.cases.push_back(name);
+    part.cases.push_back(
+        static_cast<std::uint8_t>(std::ranges::find(board.cases, name) - board.cases.begin()));
+  }
   Link& link = board.links[index(part.links.front())];
+  if (link.carries_requests) return;
   link.reconnect = link.round_trip * params.reconnect_round_trips;
   link.confirms = params.confirms;
 }
@@ -217,7 +312,8 @@ void lay_out_users(Board& board, PartId id) {
 extern const PartKind users_part;
 const PartKind users_part = part_kind<UsersParams, UsersState>({
     .name = "producer",
-    .meaning = "Producers: they create jobs and publish them to a broker.",
+    .meaning = "Producers: they create jobs, and publish them to a broker or send them to a worker as HTTP "
+               "requests.",
     .role = Role::publisher,
     .can_crash = false,
     .params = users_params,

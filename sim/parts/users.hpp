@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/catalog.hpp"
 #include "sim/state_hasher.hpp"
@@ -30,6 +31,13 @@ struct UsersParams {
   Content content = Content::own;
   bool persistent = true;
   bool mandatory = false;
+  bool states_publishes = false;  // otherwise a request is repeated until it succeeds
+  std::string topic;
+  std::vector<std::string> cases;
+  // A producer of later messages has no jobs of its own.
+  std::optional<std::string> jobs_of;  // the producer that `jobs` names
+  Duration delay{};
+  std::string if_case;
 };
 
 // The parameters of the producer that asks for this job.

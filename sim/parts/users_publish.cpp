@@ -1,6 +1,8 @@
 // How users publish a job, await the answer of the broker, and publish it again.
 #include <algorithm>
 
+#include "sim/courses.hpp"
+#include "sim/parts/broker_run.hpp"
 #include "sim/parts/producer.hpp"
 #include "sim/parts/scheduler.hpp"
 #include "sim/parts/users_run.hpp"
@@ -8,34 +10,65 @@
 namespace ackboard {
 
 void Users::publish(SubmissionId id, EntryId cause) {
+  if (link_.carries_requests) [[unlikely]]
+    return request(id, cause);
   SubmissionRow& row = row_of(id);
-  EntryId entry = note_published(row, cause);
+  const std::uint32_t copy = note_published(row, cause);
+  EntryId entry = row.entry;
   if (params_.confirms) {
     if (row.state == SubmissionState::unconfirmed) forget_unconfirmed(row);
     remember_unconfirmed(id, row);
   } else {
     accept(row);
   }
-  const Passage whose{.job = row.job, .copy = job_of(row).publishes};
+
   const Event event{.signal = Signal::publish_arrives,
                     .link = link_id_,
                     .session = simulation_.state().links[index(link_id_)].client_session,
                     .subject = static_cast<std::uint32_t>(id),
-                    .number = whose.copy};
-  simulation_.send(Crossing::publish, event, entry, [&whose] { return whose; });
+                    .number = copy};
+  simulation_.send(Crossing::publish, event, entry, [&] { return simulation_.passage_of(row, copy); });
 }
 
-ACKBOARD_INLINE EntryId Users::note_published(SubmissionRow& row, EntryId cause) {
+[[gnu::noinline]] void Users::request(SubmissionId id, EntryId cause) {
+  SubmissionRow& row = row_of(id);
+  note_published(row, cause);
+  params_.confirms ? void(row.state = SubmissionState::unconfirmed) : accept(row);
+  Broker(simulation_, link_.server).accept(id);
+}
+
+void Users::on_response(SubmissionId id, bool has_succeeded, EntryId cause) {
+  SubmissionRow& row = row_of(id);
+  if (row.state != SubmissionState::unconfirmed) return;
+  row.entry = simulation_.note_publish(has_succeeded ? What::confirmed : What::told_failed, part_id_, row,
+                                       publishes_of(row), cause);
+  has_succeeded ? accept(row) : fail(row);
+}
+
+// A later message is no publish of the job itself.
+ACKBOARD_INLINE std::uint32_t Users::note_published(SubmissionRow& row, EntryId cause) {
   JobRow& job = job_of(row);
   ++row.publishes;
-  if (job.publishes++ == 0) {
-    job.first_published = simulation_.now();
-    job.place = ++simulation_.state().counters.published_jobs & JobRow::kMostPlaces;
-  }
+  row.destination = part_.destination;
   row.last_published = simulation_.now();
-  ++simulation_.state().counters.publishes;
-  row.entry = simulation_.note(What::published, part_id_, row.job, kNoMessage, job.publishes, cause);
-  return row.entry;
+  if (part_.follows == kNoPart) {
+    ++simulation_.state().counters.publishes;
+    if (job.publishes++ == 0) {
+      job.first_published = simulation_.now();
+      job.place = ++simulation_.state().counters.published_jobs & JobRow::kMostPlaces;
+    }
+  }
+  const bool is_entry =
+      simulation_.board().relayed == 0 || simulation_.board().route_of(row.destination).is_entry();
+  const std::uint32_t copy = is_entry ? job.publishes : simulation_.count_publish(row);
+  row.entry = simulation_.note_publish(What::published, part_id_, row, copy, cause);
+  return copy;
+}
+
+// How often the job has been published on this producer's route.
+std::uint32_t Users::publishes_of(const SubmissionRow& row) {
+  const Route& route = simulation_.board().route_of(part_.destination);
+  return route.is_entry() ? job_of(row).publishes : simulation_.relayed_row(row.job, route).publishes;
 }
 
 ACKBOARD_INLINE void Users::on_confirm(const Event& event) {
@@ -46,18 +79,24 @@ ACKBOARD_INLINE void Users::on_confirm(const Event& event) {
   // Without confirms nothing is awaited, but what no queue took comes back.
   const bool is_returned = refused && !params_.confirms;
   if (row.state != SubmissionState::unconfirmed && !is_returned) return;
-  if (is_returned) {
+  if (!is_returned) {
+    forget_unconfirmed(row);
+  } else if (part_.follows == kNoPart) {
     row.state = SubmissionState::told_failed;
     job_of(row).accepted = is_accepted_otherwise(row.job);
     tell_schedulers(simulation_, row.job);
-  } else {
-    forget_unconfirmed(row);
   }
-  row.entry = simulation_.note(refused ? What::told_failed : What::confirmed, part_id_, row.job, kNoMessage,
-                               event.number, event.cause);
-  if (!refused) return accept(row);
+  row.entry = simulation_.note_publish(refused ? What::told_failed : What::confirmed, part_id_, row,
+                                       event.number, event.cause);
+  refused ? fail(row) : accept(row);
+}
+
+void Users::fail(SubmissionRow& row) {
   row.state = SubmissionState::told_failed;
-  job_of(row).told_failed = true;
+  if (part_.follows == kNoPart) return void(job_of(row).told_failed = true);
+  const std::vector<PartId>& followers = simulation_.board().parts[index(part_.follows)].followers;
+  note_failed_follower(simulation_, row.job,
+                       static_cast<std::size_t>(std::ranges::find(followers, part_id_) - followers.begin()));
 }
 
 // The first time it was asked for, or another.
@@ -87,6 +126,7 @@ void Users::on_confirm_overdue() {
 
 ACKBOARD_INLINE void Users::accept(SubmissionRow& row) {
   row.state = SubmissionState::accepted;
+  if (part_.follows != kNoPart) return;
   job_of(row).accepted = true;
   if (!simulation_.state().scans.empty()) tell_schedulers(simulation_, row.job);
 }
@@ -95,10 +135,8 @@ ACKBOARD_INLINE void Users::accept(SubmissionRow& row) {
 void Users::tell_failed(SubmissionId id) {
   SubmissionRow& row = row_of(id);
   forget_unconfirmed(row);
-  row.state = SubmissionState::told_failed;
-  job_of(row).told_failed = true;
-  row.entry =
-      simulation_.note(What::told_failed, part_id_, row.job, kNoMessage, job_of(row).publishes, row.entry);
+  fail(row);
+  row.entry = simulation_.note_publish(What::told_failed, part_id_, row, publishes_of(row), row.entry);
 }
 
 void Users::remember_unconfirmed(SubmissionId id, SubmissionRow& row) {

@@ -49,6 +49,7 @@ void Users::handle(Simulation& simulation, PartId part, const Event& event) {
 void Users::start() {
   state_ = {};
   state_.oldest = state_.newest = state_.timer = kNone;
+  if (part_.follows != kNoPart) return;
   state_.first_sequence = simulation_.state().queue.reserve_sequence(part_.jobs);
   state_.next_due = due(0);
   wait_for_next_arrival();
@@ -59,6 +60,7 @@ ACKBOARD_INLINE void Users::on_event(const Event& event) {
   if (event.signal == Signal::confirm_arrives) return on_confirm(event);
   if (event.signal == Signal::confirm_overdue) return on_confirm_overdue();
   if (event.signal == Signal::asked_again) return on_asked_again(event);
+  if (event.signal == Signal::later_message_due) return send_later_message(JobId{event.subject});
 }
 
 // The next job falls due, and with it those of the same burst: what lies next in the order of events is
@@ -102,14 +104,31 @@ ACKBOARD_INLINE void Users::ask_for(std::uint32_t ordinal) {
     publish_into_nothing(id, kNoEntry);
   }
   if (simulation_.asks(Question::asking_again, part_id_)) ask_who_repeats(job);
+  if (!part_.followers.empty()) schedule_later_messages(job);
+}
+
+[[gnu::noinline]] void Users::schedule_later_messages(JobId job) {
+  for (const PartId follower : part_.followers) {
+    const auto& params = simulation_.params<UsersParams>(follower);
+    if (!params.if_case.empty() && params_.cases[Board::case_number(part_, job)] != params.if_case) continue;
+    simulation_.schedule(
+        params.delay,
+        {.part = follower, .signal = Signal::later_message_due, .subject = static_cast<std::uint32_t>(job)});
+  }
+}
+
+[[gnu::noinline]] void Users::send_later_message(JobId job) {
+  const SubmissionId id{static_cast<std::uint32_t>(simulation_.state().submissions.size())};
+  simulation_.state().submissions.push_back({.job = job, .destination = part_.destination});
+  publish_or_wait(id, kNoEntry);
 }
 
 // Without a connection, and without confirms that would tell.
 void Users::publish_into_nothing(SubmissionId id, EntryId cause) {
   SubmissionRow& row = row_of(id);
-  const EntryId published = note_published(row, cause);
+  const std::uint32_t copy = note_published(row, cause);
   accept(row);
-  simulation_.note(What::publish_lost, part_id_, row.job, kNoMessage, job_of(row).publishes, published);
+  simulation_.note_publish(What::publish_lost, part_id_, row, copy, row.entry);
 }
 
 // A user who clicks twice.
@@ -119,6 +138,7 @@ void Users::ask_who_repeats(JobId job) {
   point.place = static_cast<std::uint16_t>(part_id_);
   point.job = job;
   point.copy = 1;
+  point.route = simulation_.board().destinations[index(part_.destination)].route;
   simulation_.for_each_hit(point, [&](const Simulation::Verdict& verdict) {
     simulation_.schedule(verdict.amount, {.part = part_id_,
                                           .signal = Signal::asked_again,
@@ -138,17 +158,23 @@ void Users::on_asked_again(const Event& event) {
       std::count_if(rows.begin(), rows.end(), [job](const SubmissionRow& row) { return row.job == job; }));
   SubmissionRow& row = state.submissions.emplace_back();
   row.job = job;
+  row.destination = part_.destination;
   if ((event.aux & kNewId) != 0) row.identity = static_cast<std::uint8_t>(others + 1);
   if ((event.aux & kNewAmount) != 0) row.amount = static_cast<std::uint8_t>(others + 1);
-  row.entry = simulation_.note(What::asked_again, part_id_, job, kNoMessage, 0,
-                               state.submissions[index(job)].entry, event.aux);
+  row.entry = simulation_.note_publish(What::asked_again, part_id_, row, 0,
+                                       state.submissions[index(job)].entry, event.aux);
+  publish_or_wait(id, row.entry);
+}
+
+// Publishes a submission that is not the first of its job.
+void Users::publish_or_wait(SubmissionId id, EntryId cause) {
   if (connection_is_up()) {
-    publish(id, row.entry);
+    publish(id, cause);
   } else if (params_.confirms) {
-    row.last_published = simulation_.now();
-    remember_unconfirmed(id, row);
+    row_of(id).last_published = simulation_.now();
+    remember_unconfirmed(id, row_of(id));
   } else {
-    publish_into_nothing(id, row.entry);
+    publish_into_nothing(id, cause);
   }
   watch_oldest();
 }

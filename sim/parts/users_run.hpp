@@ -19,6 +19,8 @@ class Users {
   static void handle(Simulation& simulation, PartId part, const Event& event);  // PartKind::on_event
   void on_connection_lost(EntryId cause);
   void on_connection_up(EntryId cause);
+  // The sender of its requests has the first successful response, or has given up.
+  void on_response(SubmissionId id, bool has_succeeded, EntryId cause);
 
  private:
   // Asking (users_run.cpp).
@@ -28,10 +30,16 @@ class Users {
   void ask_for(std::uint32_t ordinal);
   void ask_who_repeats(JobId job);
   void on_asked_again(const Event& event);
+  void schedule_later_messages(JobId job);
+  void send_later_message(JobId job);
+  void publish_or_wait(SubmissionId id, EntryId cause);
 
   // Publishing, and what becomes of it (users_publish.cpp).
   void publish(SubmissionId id, EntryId cause);
-  EntryId note_published(SubmissionRow& row, EntryId cause);
+  std::uint32_t note_published(SubmissionRow& row, EntryId cause);  // returns which publish it is
+  std::uint32_t publishes_of(const SubmissionRow& row);
+  void request(SubmissionId id, EntryId cause);
+  void fail(SubmissionRow& row);
   void publish_into_nothing(SubmissionId id, EntryId cause);
   void on_confirm(const Event& event);
   void on_confirm_overdue();
@@ -53,7 +61,9 @@ class Users {
     return simulation_.state().submissions.rows_from(simulation_.board().jobs);
   }
   JobRow& job_of(const SubmissionRow& row) { return simulation_.state().jobs[index(row.job)]; }
-  [[nodiscard]] bool connection_is_up() const { return simulation_.state().links[index(link_id_)].client_up; }
+  [[nodiscard]] bool connection_is_up() const {  // The sender of its requests deals with the connection.
+    return simulation_.state().links[index(link_id_)].client_up || link_.carries_requests;
+  }
   [[nodiscard]] std::uint64_t sequence_of_next() const { return state_.first_sequence + state_.arrived; }
   Time deadline(SubmissionId id) { return later(row_of(id).last_published, params_.confirm_timeout); }
 

@@ -27,8 +27,7 @@ void set_runtime(std::any& stated, const Value& value) {
 }
 
 Sentence keeps_no_key(const Board& board, std::size_t part) {
-  const std::vector<BoardStep>& steps = board.parts[part].steps;
-  const bool keeps = std::any_of(steps.begin(), steps.end(), [](const BoardStep& step) {
+  const bool keeps = std::ranges::any_of(board.steps_of(board.parts[part]), [](const BoardStep& step) {
     return step.key != KeyOf::none && step.link == kNoLink;
   });
   return keeps ? "" : "does nothing: no step keeps a key in the worker itself";
@@ -65,11 +64,21 @@ void add_worker_params(std::vector<ParamSpec>& all) {
                   "handler fails on its last attempt or rejects the message. A crash does not run them.",
        .source = "most handlers do not compensate",
        .in_vain = pointless_compensation}));
+  all.push_back(param<ConsumerParams, &ConsumerParams::handlers>(
+      {.name = "handlers",
+       .type = ParamType::handlers,
+       .standard = std::vector<NamedHandler>{},
+       .meaning =
+           "The handlers of a service, by topic. They replace `handler` and `on_giving_up`, and share the "
+           "worker's threads, its crashes and its price.",
+       .source = "the simplest consumer has one handler"}));
 }
 
 Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_view param) {
   const auto& params = std::any_cast<const ConsumerParams&>(board.parts[part].params);
-  if (param == "handler" && params.handler.preset == "powertools")
+  const auto is_powertools = [](const NamedHandler& each) { return each.handler.preset == "powertools"; };
+  if ((param == "handler" && params.handler.preset == "powertools") ||
+      (param == "handlers" && std::ranges::any_of(params.handlers, is_powertools)))
     return "assumes that `event_key_jmespath` selects the business ID; without it, Powertools hashes the "
            "whole SQS record, which changes with each delivery";
   if (param == "partial_batch_response" && params.lists_failures && !params.stated_rest_of_batch &&
@@ -79,44 +88,63 @@ Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_vi
   if (param != "product" || !params.runtime) return {};
   if (params.timeout > 30min)
     return "is simulated, but AWS allows a timeout of at most 30 min, or 90 min on Managed Instances";
-  const auto& broker = board.params<BrokerParams>(link_of(board, part).server);
-  if (kind_of_queues(broker).is_timed() && params.timeout > broker.lease)
-    return "is simulated, but AWS rejects a timeout that is longer than the queue's visibility timeout";
+  for (const LinkId link : board.parts[part].input_links()) {
+    const auto& broker = board.params<BrokerParams>(board.links[index(link)].server);
+    if (kind_of_queues(broker).is_timed() && params.timeout > broker.lease)
+      return "is simulated, but AWS rejects a timeout that is longer than the queue's visibility timeout";
+  }
   return {};
+}
+
+// A failed request gets an error at once, whatever the worker does with a failed message.
+static ClientSettings settings_for_requests() {
+  ClientSettings settings;
+  settings.on_connection_loss = OnConnectionLoss::finish;
+  return settings;
+}
+
+static ClientSettings settings_for(const ConsumerParams& params, const BrokerParams& broker) {
+  ClientSettings own = static_cast<const ClientSettings&>(params);
+  const QueueKind& queues = kind_of_queues(broker);
+  constexpr std::int64_t kBatchOutsideSqs = 100;
+  if (params.runtime && !params.states_batch && !queues.is_timed())
+    own.batch = std::min(kBatchOutsideSqs, own.prefetch.value_or(kBatchOutsideSqs));
+  if (params.runtime && !params.states_on_failure && !queues.is_timed()) own.on_failure = OnFailure::requeue;
+  if (broker.product && !params.states_on_failure)
+    own.on_failure = usual_on_failure(*broker.product).value_or(own.on_failure);
+  if (broker.product && !own.max_renewal) own.max_renewal = usual_max_renewal(*broker.product);
+  const ClientDefaults client = client_defaults(broker.product);
+  if (client.acks_on_crash && !own.acks_on_crash.has_value()) own.acks_on_crash = true;
+  const bool delays_nacks = own.requeue_after > 0s || broker.returns_after > 0s;
+  if (client.leaves_failed && !params.states_on_failure && !delays_nacks) own.on_failure = OnFailure::leave;
+  if (client.stops_batch && params.runtime) own.rest_of_batch = RestOfBatch::report;
+  if (params.stated_rest_of_batch) own.rest_of_batch = static_cast<RestOfBatch>(*params.stated_rest_of_batch);
+  if (client.renews && !own.renew_every) own.renew_every = broker.lease / 2;
+  if (broker.deletes_at_read && queues.is_timed()) own.auto_ack = own.puts_back = true;
+  if (queues.has_positions) own.lists_failures = false;
+  if (!queues.is_sender) return own;
+  own.renew_every.reset();
+  // An endpoint has no session with its sender. It is reachable as soon as it runs, and it finishes a request
+  // whose connection has closed.
+  if (!params.states_batch) own.batch = 1;
+  if (own.on_connection_loss == OnConnectionLoss::finish_running)
+    own.on_connection_loss = OnConnectionLoss::finish;
+  return own;
 }
 
 void adapt_consumer(Board& board, PartId id) {
   Part& part = board.parts[index(id)];
-  if (part.links.empty() || link_of(board, index(id)).talk != Talk::consuming) return;
   auto& params = std::any_cast<ConsumerParams&>(part.params);
-  const auto& broker = board.params<BrokerParams>(link_of(board, index(id)).server);
-  const QueueKind& queues = kind_of_queues(broker);
-  constexpr std::int64_t kBatchOutsideSqs = 100;
-  if (params.runtime && !params.states_batch && !queues.is_timed())
-    params.batch = std::min(kBatchOutsideSqs, params.prefetch.value_or(kBatchOutsideSqs));
-  if (params.runtime && !params.states_on_failure && !queues.is_timed())
-    params.on_failure = OnFailure::requeue;
-  if (broker.product && !params.states_on_failure)
-    params.on_failure = usual_on_failure(*broker.product).value_or(params.on_failure);
-  if (broker.product && !params.max_renewal) params.max_renewal = usual_max_renewal(*broker.product);
-  const ClientDefaults client = client_defaults(broker.product);
-  if (client.acks_on_crash && !params.acks_on_crash.has_value()) params.acks_on_crash = true;
-  const bool delays_nacks = params.requeue_after > 0s || broker.returns_after > 0s;
-  if (client.leaves_failed && !params.states_on_failure && !delays_nacks)
-    params.on_failure = OnFailure::leave;
-  if (client.stops_batch && params.runtime) params.rest_of_batch = RestOfBatch::report;
-  if (params.stated_rest_of_batch)
-    params.rest_of_batch = static_cast<RestOfBatch>(*params.stated_rest_of_batch);
-  if (client.renews && !params.renew_every) params.renew_every = broker.lease / 2;
-  if (!params.states_workers) params.workers = std::max(params.workers, client.workers);
-  if (broker.deletes_at_read && queues.is_timed()) params.auto_ack = params.puts_back = true;
-  if (!queues.is_sender) return;
-  params.renew_every.reset();
-  // An endpoint has no session with its sender. It is reachable as soon as it runs, and it finishes a request
-  // whose connection has closed.
-  if (!params.states_batch) params.batch = 1;
-  if (params.on_connection_loss == OnConnectionLoss::finish_running)
-    params.on_connection_loss = OnConnectionLoss::finish;
+  const Link* first = nullptr;
+  for (const LinkId each : part.input_links()) {
+    Link& link = board.links[index(each)];
+    const auto& broker = board.params<BrokerParams>(link.server);
+    link.settings = link.carries_requests ? settings_for_requests() : settings_for(params, broker);
+    if (!params.states_workers)
+      params.workers = std::max(params.workers, client_defaults(broker.product).workers);
+    if (first == nullptr && !link.carries_requests) first = &link;
+  }
+  if (first != nullptr) static_cast<ClientSettings&>(params) = first->settings;
 }
 
 }  // namespace ackboard

@@ -4,6 +4,7 @@
 
 #include "sim/param.hpp"
 #include "sim/parts/broker_run.hpp"
+#include "sim/parts/users_run.hpp"
 #include "sim/queues/queue_kind.hpp"
 
 namespace ackboard {
@@ -30,11 +31,27 @@ bool stop_waiting(Broker& broker, DeliveryId delivery) {
 void await_response(Broker& broker, DeliveryId delivery) {
   const LinkId link = broker.delivery_row(delivery).link;
   const Duration timeout = broker.params().response_timeout;
+  if (broker.requester() != kNoPart)
+    broker.delivery_row(delivery).lease_end = later(broker.simulation().now(), timeout);
+  if (timeout == kEndless && broker.link_row(link).server_up) return;
   if (broker.link_row(link).server_up)
     return set_sender_timer(broker, delivery, timeout, Signal::response_overdue);
   const Duration round_trip = broker.simulation().board().links[index(link)].round_trip;
   set_sender_timer(broker, delivery, std::min(round_trip, timeout), Signal::response_overdue,
                    SendFailure::refused);
+}
+
+// A producer repeats its request when the timeout of the last one is over, even if that has failed earlier.
+void repeat_request(Broker& broker, DeliveryId delivery) {
+  DeliveryRow& row = broker.delivery_row(delivery);
+  const MessageRow& message = broker.message_row(row.message);
+  if (message.deliveries < broker.params().tries) {
+    row.is_delayed = true;
+    return set_sender_timer(broker, delivery, row.lease_end - broker.simulation().now(), Signal::retry_due);
+  }
+  const EntryId failed = message.entry;
+  broker.give_back(row.message, broker.take_back(delivery, What::returned, failed));
+  Users(broker.simulation(), broker.requester()).on_response(message.submission, false, failed);
 }
 
 void fail_attempt(Broker& broker, DeliveryId delivery, SendFailure why, EntryId cause) {
@@ -44,6 +61,7 @@ void fail_attempt(Broker& broker, DeliveryId delivery, SendFailure why, EntryId 
   message.entry =
       broker.simulation().note_of(What::send_failed, broker.id(), static_cast<std::uint32_t>(delivery), cause,
                                   static_cast<std::uint8_t>(why), broker.progress_of(delivery));
+  if (broker.requester() != kNoPart) return repeat_request(broker, delivery);
   const SharedList<Duration>& schedule = broker.params().retry_schedule;
   const std::size_t attempts = message.deliveries - message.spared;
   if (attempts > schedule.size())
@@ -67,9 +85,13 @@ void on_sender_timer(Broker& broker, const Event& event) {
 }
 
 void on_response(Broker& broker, DeliveryId delivery, EntryId cause) {
-  if (stop_waiting(broker, delivery)) return broker.settle(delivery, cause);
   const DeliveryRow& row = broker.delivery_row(delivery);
-  broker.note(What::settled_nothing, row.message, row.number, cause);
+  if (!stop_waiting(broker, delivery))
+    return void(broker.note(What::settled_nothing, row.message, row.number, cause));
+  const SubmissionId submission = broker.message_row(row.message).submission;
+  broker.settle(delivery, cause);
+  if (broker.requester() != kNoPart)
+    Users(broker.simulation(), broker.requester()).on_response(submission, true, cause);
 }
 
 // A closed connection fails the requests that it carried.
@@ -125,7 +147,7 @@ void add_webhook_params(std::vector<ParamSpec>& all) {
 }
 
 void check_endpoint(const Board& board, const Link& link, std::vector<PartKind::Complaint>& complaints) {
-  const auto& endpoint = board.params<ConsumerParams>(link.client);
+  const ClientSettings& endpoint = link.settings;
   const std::string& name = board.parts[index(link.client)].drafted;
   if (!link.protocol->loses_one_alone || link.protocol->needs_lease) {
     complaints.push_back({"redelivery",
@@ -160,7 +182,9 @@ void lay_out_sender(Board& board, PartId id) {
   Part& part = board.parts[index(id)];
   auto& params = std::any_cast<BrokerParams&>(part.params);
   params.price_micro_usd = params.price_micro_usd.value_or(0);
-  part.tries = params.tries = static_cast<std::int64_t>(params.retry_schedule.size()) + 1;
+  if (!part.sends_requests())
+    part.tries = params.tries = static_cast<std::int64_t>(params.retry_schedule.size()) + 1;
+  if (params.response_timeout == kEndless) return;
   const Duration first_pause = params.retry_schedule.empty() ? 0s : params.retry_schedule.front();
   board.longest_hold = std::max(board.longest_hold, params.response_timeout + first_pause);
 }

@@ -24,8 +24,7 @@ struct StepAccess {
 };
 
 // All statuses share one row, and effects of one name at one holder may share a cell.
-EffectSet row_of_effect(const Board& board, const Part& part, std::uint8_t effect) {
-  const std::vector<Effect>& all = board.effects_of(part);
+EffectSet row_of_effect(const std::vector<Effect>& all, std::uint8_t effect) {
   EffectSet row;
   for (std::size_t at = 0; effect < all.size() && at < all.size(); ++at)
     row[at] = all[effect].is_status
@@ -34,19 +33,24 @@ EffectSet row_of_effect(const Board& board, const Part& part, std::uint8_t effec
   return row;
 }
 
-// One for each step of a consumer, or one for the scan of a scheduler.
-std::vector<StepAccess> accesses_of(const Board& board, const Part& part) {
-  if (const auto* scan = std::any_cast<SchedulerParams>(&part.params))
-    return {{row_of_effect(board, part, scan->needed) | row_of_effect(board, part, scan->excluded), {}, {}}};
+StepAccess access_of_scan(const Board& board, PartId scheduler) {
+  const auto& scan = board.params<SchedulerParams>(scheduler);
+  const std::vector<Effect>& effects = board.effects_of_source(board.parts[index(scheduler)]);
+  return {row_of_effect(effects, scan.needed) | row_of_effect(effects, scan.excluded), {}, {}};
+}
+
+// Returns one for each step.
+std::vector<StepAccess> accesses_of(const Board& board, const BoardHandler& handler) {
+  const std::vector<Effect>& effects = board.effects_of(handler);
   std::vector<StepAccess> all;
   StepAccess transaction;
-  for (const BoardStep& step : part.steps) {
+  for (const BoardStep& step : handler.steps) {
     StepAccess& own = all.emplace_back();
-    own.reads = row_of_effect(board, part, step.required);
-    if (has_effect(step.role)) own.writes = row_of_effect(board, part, step.effect);
+    own.reads = row_of_effect(effects, step.required);
+    if (has_effect(step.role)) own.writes = row_of_effect(effects, step.effect);
     if (step.role == StepRole::reads ||
         (step.role == StepRole::tests && step.condition.on == Condition::On::effect))
-      own.reads |= row_of_effect(board, part, step.effect);
+      own.reads |= row_of_effect(effects, step.effect);
     if (step.key != KeyOf::none) own.key_spaces = {step.key_space};
     if (step.is_inside) transaction.add(own);
     if (step.role == StepRole::closes) own.add(std::exchange(transaction, {}));
@@ -64,27 +68,34 @@ std::uint32_t conflicting_steps(const std::vector<StepAccess>& own, const std::v
 
 }  // namespace
 
-Conflicts::Conflicts(const Board& board) {
-  std::vector<const Part*> parts;
+Conflicts::Conflicts(const Board& board) : board_(board) {
+  std::vector<const BoardHandler*> handlers;
   std::vector<std::vector<StepAccess>> accesses;
-  for (const Part& part : board.parts) {
-    const bool is_replica = &board.parts[part.first_replica] != &part;
-    kinds_.push_back(is_replica ? kinds_[part.first_replica] : count_++);
-    if (is_replica) continue;
-    parts.push_back(&part);
-    accesses.push_back(accesses_of(board, part));
+  for (const BoardHandler& handler : board.handlers) {
+    const BoardHandler& first = board.first_replica_of(handler);
+    rows_.push_back(&first != &handler ? row_of(first) : handlers.size());
+    if (&first != &handler) continue;
+    handlers.push_back(&handler);
+    accesses.push_back(accesses_of(board, handler));
   }
-  const auto queue_of = [&](std::size_t at) { return board.links[index(parts[at]->links.front())].queue; };
-  steps_.resize(count_ * count_);
-  for (std::size_t one = 0; one < count_; ++one) {
-    for (std::size_t other = 0; other < count_ && !parts[one]->steps.empty(); ++other) {
-      if (accesses[other].empty() || board.origin_of(*parts[one]) != board.origin_of(*parts[other])) continue;
-      const std::uint32_t found = steps_[one * count_ + other] =
-          conflicting_steps(accesses[one], accesses[other]);
-      has_rivals_ = has_rivals_ ||
-                    (found != 0 && parts[other]->role == Role::consumer && queue_of(one) != queue_of(other));
+  columns_ = handlers.size() + board.schedulers.size();
+  for (std::size_t one = 0; one < handlers.size(); ++one) {
+    for (std::size_t other = 0; other < handlers.size(); ++other) {
+      const bool meet = handlers[one]->group == handlers[other]->group;
+      steps_.push_back(meet ? conflicting_steps(accesses[one], accesses[other]) : 0);
+      has_rivals_ =
+          has_rivals_ || (steps_.back() != 0 && handlers[one]->subscriber != handlers[other]->subscriber);
+    }
+    for (const PartId scheduler : board.schedulers) {
+      const bool meet = handlers[one]->group == board.parts[index(scheduler)].group;
+      steps_.push_back(meet ? conflicting_steps(accesses[one], {access_of_scan(board, scheduler)}) : 0);
     }
   }
+}
+
+std::uint32_t Conflicts::steps(const BoardHandler& handler, PartId scheduler) const {
+  const auto from_end = board_.schedulers.end() - std::ranges::find(board_.schedulers, scheduler);
+  return steps_[(row_of(handler) + 1) * columns_ - static_cast<std::size_t>(from_end)];
 }
 
 }  // namespace ackboard

@@ -23,7 +23,7 @@ class DepthSum {
   // Call close() after the children of each node.
   void add(const Explorer::Child& child) {
     const MissedGoals missed = child.missed & ~kEndlessRun;
-    SafeAndBroken& count = open_places_[code_of(child.fault.point)];
+    SafeAndBroken& count = open_places_[child.place];
     ++(missed != 0 ? count.broken : count.safe);
     for (MissedGoals left = missed; left != 0; left &= left - 1) {
       auto& [schedules, first] = open_missing_[lowest_goal(left)];

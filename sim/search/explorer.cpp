@@ -70,14 +70,15 @@ bool Explorer::judge_child(Child& child, bool goes_on, StateTable& known) {
 void Explorer::add_later_points(StateTable::Hash& state) const {
   for (std::size_t at = branch_.points_at_last_hit(); at < later_points_.size(); ++at) {
     const FaultPoint& point = later_points_[at];
-    const std::array<std::uint64_t, 8> words{static_cast<std::uint64_t>(point.question),
-                                             point.what,
-                                             std::uint64_t{point.after},
-                                             point.step,
-                                             point.place,
-                                             static_cast<std::uint64_t>(point.job),
-                                             point.copy,
-                                             point.number};
+    const std::array<std::uint64_t, 8> words{
+        static_cast<std::uint64_t>(point.question),
+        point.what,
+        std::uint64_t{point.after},
+        point.step,
+        (board_.has_services ? index(point.route) << 24U | point.queue << 16U : 0U) | point.place,
+        static_cast<std::uint64_t>(point.job),
+        point.copy,
+        point.number};
     state.low = XXH3_64bits_withSeed(words.data(), sizeof(words), state.low);
   }
 }

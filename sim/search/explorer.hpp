@@ -10,6 +10,7 @@
 
 #include "sim/search/episodes.hpp"
 #include "sim/search/fault_menu.hpp"
+#include "sim/search/fault_places.hpp"
 #include "sim/search/run_judge.hpp"
 #include "sim/search/search.hpp"
 #include "sim/search/state_table.hpp"
@@ -39,6 +40,7 @@ class Explorer {
     std::uint64_t event = 0;    // how many events had been handled before the one of the point
     StateTable::Hash state{};
     MissedGoals missed = 0;
+    PlaceCode place = 0;
   };
 
   // Which schedule, and which of its children.
@@ -62,7 +64,7 @@ class Explorer {
       if (ordinal < task.range.from) return true;
       if (ordinal >= task.range.to) return false;
       if (stops()) return goes = false;
-      Child child{fault, telling, ordinal, event_, {}, 0};
+      Child child{fault, telling, ordinal, event_, {}, 0, code_of(board_, fault.point)};
       if (!judge_child(child, goes_on, known)) return goes = false;
       visit(child);
       return true;
@@ -114,7 +116,13 @@ class Explorer {
         missed = judge_.judge(schedule_);
       }
       if (!missed || ((++judged_ >= 4096 || !found.missed) && stops_now())) return false;
-      visit(Child{found.fault, found.telling, ordinal, found.event, {ordinal, ordinal}, *missed});
+      visit(Child{found.fault,
+                  found.telling,
+                  ordinal,
+                  found.event,
+                  {ordinal, ordinal},
+                  *missed,
+                  code_of(board_, found.fault.point)});
       return true;
     });
   }

@@ -2,7 +2,7 @@
 
 namespace ackboard {
 
-FaultPlace place_of(const Board& board, const FaultPoint& point) {
+static FaultPlace place_without_handler(const Board& board, const FaultPoint& point) {
   if (point.question == Question::moment) {
     const FaultKind& kind = kind_of(board, point);
     return {(point.after ? "silent " : "") + std::string(kind.name),
@@ -11,11 +11,16 @@ FaultPlace place_of(const Board& board, const FaultPoint& point) {
   const std::string& place =
       is_of_link(point.question) ? board.links[point.place].name : board.parts[point.place].name;
   const auto step = [&point] { return std::string(step_kinds()[point.what]->name); };
+  const auto crossing = [&] {
+    return std::string(name_of(stated_crossing(board.links[point.place], Crossing{point.what})));
+  };
   switch (point.question) {
     case Question::crossing:
-      return {"lose " + std::string(name_of(Crossing{point.what})), place};
+      return {"lose " + crossing(), place};
     case Question::connection:
-      return {"disconnect with " + std::string(name_of(Crossing{point.what})), place};
+      return {"disconnect with " + crossing(), place};
+    case Question::travelling:
+      return {"hold back " + crossing(), place};
     case Question::membership:
       return {"rebalance", board.parts[index(board.links[point.place].client)].name};
     case Question::step_boundary:
@@ -30,12 +35,28 @@ FaultPlace place_of(const Board& board, const FaultPoint& point) {
     case Question::asking_again:
       return {"repeat", place};
     case Question::event_handled:
-    case Question::travelling:
     case Question::moment:
     case Question::routing:
       break;
   }
   return {"crash after " + std::string(name_of(Handled{point.what})), place};
+}
+
+FaultPlace place_of_code(const Board& board, PlaceCode code) {
+  FaultPoint point{};
+  point.question = Question{static_cast<std::uint8_t>(code >> 28U)};
+  point.what = static_cast<std::uint8_t>(code >> 20U);
+  point.after = ((code >> 19U) & 1U) != 0;
+  point.place = static_cast<std::uint16_t>((code >> 8U) & 0x7FFU);
+  FaultPlace place = place_without_handler(board, point);
+  if (const auto subscriber = static_cast<std::uint8_t>(code); subscriber != 0)
+    place.place +=
+        " (" + board.handler_of(SubscriberId{static_cast<std::uint8_t>(subscriber - 1)}).name() + ')';
+  return place;
+}
+
+FaultPlace place_of(const Board& board, const FaultPoint& point) {
+  return place_of_code(board, code_of(board, point));
 }
 
 }  // namespace ackboard

@@ -10,22 +10,23 @@
 
 namespace ackboard {
 
-// Kind, what, and link or part of a point as one number.
+// Kind, what, link or part, and handler of a point as one number.
 using PlaceCode = std::uint32_t;
 
+// Leaves the handler out.
 inline PlaceCode code_of(const FaultPoint& point) {
-  return (static_cast<PlaceCode>(point.question) << 26U) | (PlaceCode{point.what} << 18U) |
-         (PlaceCode{point.after} << 17U) | point.place;
+  return (static_cast<PlaceCode>(point.question) << 28U) | (PlaceCode{point.what} << 20U) |
+         (PlaceCode{point.after} << 19U) | (PlaceCode{point.place} << 8U);
 }
 
-inline FaultPlace place_of_code(const Board& board, PlaceCode code) {
-  FaultPoint point{};
-  point.question = Question{static_cast<std::uint8_t>(code >> 26U)};
-  point.what = static_cast<std::uint8_t>(code >> 18U);
-  point.after = ((code >> 17U) & 1U) != 0;
-  point.place = static_cast<std::uint16_t>(code);
-  return place_of(board, point);
+// The last byte is 1 + the subscriber of a named handler.
+inline PlaceCode code_of(const Board& board, const FaultPoint& point) {
+  const BoardHandler* const handler = board.has_services ? board.handler_at(point) : nullptr;
+  if (handler == nullptr || handler->name_hash == 0) return code_of(point);
+  return code_of(point) | static_cast<PlaceCode>(index(handler->subscriber) + 1);
 }
+
+FaultPlace place_of_code(const Board& board, PlaceCode code);
 
 // The places of a schedule's faults, sorted.
 class PlaceCodes {

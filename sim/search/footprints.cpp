@@ -14,8 +14,9 @@ std::vector<std::uint32_t> deliveries_by_queue(const Simulation& run) {
 }
 
 Footprint with_upstream(const Board& board, QueueId queue) {
-  Footprint queues = Footprint{1} << index(queue);
-  for (const QueueId above : board.queues[index(queue)].fed_by) queues |= with_upstream(board, above);
+  Footprint queues = 0;
+  for (std::size_t above = 0; above < board.queues.size(); ++above)
+    queues |= Footprint{board.subscribers[above].reaches[index(queue)]} << above;
   return queues;
 }
 
@@ -23,6 +24,8 @@ Footprint with_upstream(const Board& board, QueueId queue) {
 
 Footprints::Footprints(const Board& board, const RunOptions& options)
     : board_(board), rivals_(board.queues.size()) {
+  // The handlers of a service share its threads and crashes. Without services, a subscriber is a queue.
+  if (board.has_services) return;
   if (board.jobs > 1 || board.queues.size() < 2 || board.queues.size() > 64 || !board.faults.empty()) return;
   Simulation run(board);
   const Tally& tally = run.run(options);
@@ -33,12 +36,15 @@ Footprints::Footprints(const Board& board, const RunOptions& options)
   for (const PartId id : board.schedulers)
     slack_ = std::min(slack_, board.params<SchedulerParams>(id).older_than / 2);
   const Conflicts conflicts(board);
+  const auto handler_behind = [&board](const Link& link) -> const BoardHandler& {
+    return board.handlers_of(board.parts[index(link.client)]).front();
+  };
   for (const Link& one : board.links) {
     if (one.talk != Talk::consuming) continue;
     rivals_[index(one.queue)] |= Footprint{1} << index(one.queue);
     for (const Link& other : board.links) {
       if (other.talk == Talk::consuming && one.queue != other.queue && usual_[index(other.queue)] > 0 &&
-          conflicts.steps(index(one.client), index(other.client)) != 0)
+          conflicts.steps(handler_behind(one), handler_behind(other)) != 0)
         add_rival(one.queue, other.queue);
     }
   }
@@ -48,7 +54,10 @@ Footprints::Footprints(const Board& board, const RunOptions& options)
 void Footprints::add_rival(QueueId queue, QueueId rival) {
   rivals_[index(queue)] |= with_upstream(board_, rival);
   if (usual_[index(queue)] == 0) return;
-  for (const QueueId above : board_.queues[index(queue)].fed_by) add_rival(above, rival);
+  for (std::size_t above = 0; above < board_.queues.size(); ++above) {
+    if (board_.subscribers[above].feeds[index(queue)])
+      add_rival(QueueId{static_cast<std::uint8_t>(above)}, rival);
+  }
 }
 
 // A publisher or a relay touches the queues that it feeds, and a server those of its clients.

@@ -43,7 +43,7 @@ bool tells_jobs_apart(const Board& board, PartId id) {
            users->arrivals.gap == 0s;
   if (part.role == Role::broker) return part.queue_kind->has_positions;
   return part.role == Role::relay || board.has_rows || board.has_undos ||
-         std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
+         std::ranges::any_of(board.steps_of(part), [](const BoardStep& step) {
            return step.role == StepRole::custom || step.role == StepRole::publishes ||
                   step.required != BoardStep::kNoRequirement;
          });
@@ -137,7 +137,7 @@ bool are_consumers_interchangeable(const Board& board) {
   const bool are_replicas = std::all_of(consumers.begin(), consumers.end(), [&](LinkId link) {
     return board.parts[index(board.links[index(link)].client)].first_replica == first.first_replica;
   });
-  const bool has_own_keys = std::any_of(first.steps.begin(), first.steps.end(), [](const BoardStep& step) {
+  const bool has_own_keys = std::ranges::any_of(board.steps_of(first), [](const BoardStep& step) {
     return step.key != KeyOf::none && step.link == kNoLink;
   });
   return board.queues.size() == 1 && are_replicas && (consumers.size() == 1 || !has_own_keys);
@@ -189,7 +189,7 @@ JobCycle::JobCycle(const Board& board, const std::vector<Goal>& goals) : board_(
 std::unique_ptr<JobCycle> JobCycle::of(const Board& board, const std::vector<Goal>& goals,
                                        const RunOptions& run) {
   if (board.jobs < kFewestCycleJobs || board.workers > kMostCycleWorkers || !board.faults.empty() ||
-      board.until != kEndless || board.has_tag_keys || board.judges_outcomes ||
+      board.until != kEndless || board.has_tag_keys || board.judges_outcomes || board.has_services ||
       any_part(board, tells_jobs_apart))
     return nullptr;
   if (goals.size() > Damage().size() || !std::all_of(goals.begin(), goals.end(), depends_only_on_outcomes))

@@ -32,7 +32,7 @@ class ProbeFinder {
         assumed_(options.assumed(board)),
         menu_(board, options, {}),
         events_(jobs.size() * board.parts.size()),
-        most_events_(kMostEventsOfJobAtPart * board.queues.size()),
+        most_events_(kMostEventsOfJobAtPart * std::max(board.queues.size(), board.subscribers.size())),
         is_involved_(board.parts.size()),
         simulation_(board) {}
 
@@ -140,7 +140,7 @@ class ProbeFinder {
     }
     for (std::size_t link = 0; link < board_.links.size(); ++link) {
       const PartId client = board_.links[link].client;
-      if (!is_involved_[index(client)]) continue;
+      if (!is_involved_[index(client)] || index(board_.links[link].connection) != link) continue;
       Injection cut = fault_at_moment(Signal::disconnect, link, at, outage == kEndless ? 0s : outage);
       add_outage(cut, board_.links, link);
       if (board_.links[link].has_positions) add(fault_at_moment(Signal::rebalance, link, at, 0s));
@@ -166,9 +166,12 @@ class ProbeFinder {
     for (std::size_t part = 0; part < board_.parts.size(); ++part) {
       if (board_.parts[part].role != Role::consumer) continue;
       add(fault_at_moment(Signal::freeze, part, at, pause));
-      Injection cut = fault_at_moment(Signal::disconnect, index(board_.parts[part].links.front()), at, pause);
-      cut.point.after = true;
-      add(cut);
+      for (const LinkId link : board_.parts[part].input_links()) {
+        if (board_.links[index(link)].connection != link) continue;
+        Injection cut = fault_at_moment(Signal::disconnect, index(link), at, pause);
+        cut.point.after = true;
+        add(cut);
+      }
     }
   }
 
@@ -177,9 +180,10 @@ class ProbeFinder {
   void add_outage(Injection fault, const Places& places, std::size_t place) {
     add(fault);
     const std::uint16_t first = places[place].first_replica;
-    if (std::count_if(places.begin(), places.end(),
-                      [first](const auto& each) { return each.first_replica == first; }) < 2)
-      return;
+    const auto is_replica = [&](const auto& each) {
+      return each.first_replica == first && each.name != places[first].name;
+    };
+    if (std::ranges::none_of(places, is_replica)) return;
     fault.point.place = first;
     fault.point.copy = Injection::kAllReplicas;
     for (auto known = probes_.rbegin(); known != probes_.rend() && known->at == fault.at; ++known) {
@@ -252,6 +256,7 @@ Assumption assumption_of(const Injection& fault) {
       return &Assumptions::outage;
     case Question::working:
     case Question::pausing:
+    case Question::travelling:
       return &Assumptions::pause;
     case Question::asking_again:
       return &Assumptions::retry_within;
@@ -316,10 +321,15 @@ Schedule with_duration(Schedule schedule, Duration duration) {
   return schedule;
 }
 
+std::uint32_t first_jobs_of(const Part& producer, std::uint32_t count) {
+  const std::uint64_t cases = std::max<std::size_t>(producer.cases.size(), 1);
+  return static_cast<std::uint32_t>(std::min<std::uint64_t>(producer.jobs, count * cases));
+}
+
 std::vector<JobId> first_jobs(const Board& board, std::uint32_t count) {
   std::vector<JobId> jobs;
   for (const Part& part : board.parts) {
-    for (std::uint32_t at = 0; at < std::min(part.jobs, count); ++at)
+    for (std::uint32_t at = 0; at < first_jobs_of(part, count); ++at)
       jobs.push_back(JobId{static_cast<std::uint32_t>(part.first_job) + at});
   }
   return jobs;

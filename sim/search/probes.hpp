@@ -36,7 +36,9 @@ std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& op
 // Returns the schedule with another duration for its last fault.
 Schedule with_duration(Schedule schedule, Duration duration);
 
-// The first `count` jobs of each producer.
+// How many jobs the producer needs for `count` of each case, or all that it has.
+std::uint32_t first_jobs_of(const Part& producer, std::uint32_t count);
+// The first `count` jobs of each producer and case.
 std::vector<JobId> first_jobs(const Board& board, std::uint32_t count);
 
 // The goals that still count when the search has chosen a delay, which says nothing about speed or traffic.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/entities.hpp"
+#include "sim/job_end.hpp"
 #include "sim/parts/users.hpp"
 #include "sim/search/job_cycle.hpp"
 #include "sim/search/timers.hpp"
@@ -15,11 +16,11 @@ constexpr std::size_t kMostRacedJobs = 2, kMostRacedAttempts = 3, kMostSightings
 
 bool is_same_attempt(const FaultPoint& one, const FaultPoint& other) {
   return one.job == other.job && one.copy == other.copy && one.number == other.number &&
-         one.queue == other.queue;
+         one.queue == other.queue && one.route == other.route;
 }
 
-bool has_keyed_step(const Part& part) {
-  return std::any_of(part.steps.begin(), part.steps.end(),
+bool has_keyed_step(const BoardHandler& handler) {
+  return std::any_of(handler.steps.begin(), handler.steps.end(),
                      [](const BoardStep& step) { return step.key != KeyOf::none || step.uses_rows; });
 }
 
@@ -40,34 +41,34 @@ Races::Races(const Board& board, const SearchOptions& options, const JobCycle* c
       cycle_(cycle),
       longest_pause_(longest_race_pause(board, options)),
       can_race_(board.workers > 1 && longest_pause_ > 0s &&
-                (board.has_entities || std::any_of(board.parts.begin(), board.parts.end(), has_keyed_step))),
+                (board.has_entities || std::ranges::any_of(board.handlers, has_keyed_step))),
       simulation_(board) {
   simulation_.remember_draws();
 }
 
 // A commit publishes the key that its transaction recorded.
 bool Races::uses_key(const FaultPoint& point) const {
-  const Part& part = board_.parts[point.place];
-  const BoardStep& step = part.steps[point.step];
+  const BoardHandler& handler = *board_.handler_at(point);
+  const BoardStep& step = handler.steps[point.step];
   const bool closes = step.role == StepRole::closes;
   return step.key != KeyOf::none || step.uses_rows ||
          ((board_.has_conditions || board_.has_statuses) && has_effect(step.role)) ||
-         (closes && has_keyed_step(part)) ||
+         (closes && has_keyed_step(handler)) ||
          (races_jobs_ && (closes || step.sets || step.role == StepRole::fetches));
 }
 
 // Attempts of different subscribers only meet at a key that both use.
 bool Races::is_rival(const FaultPoint& one, const FaultPoint& other) const {
   if ((one.job != other.job) != races_jobs_ || is_same_attempt(one, other)) return false;
-  if (!races_jobs_ && options_.uses_conflicts)
-    return one.queue == other.queue || conflicts_.steps(one.place, other.place) != 0;
+  const bool compete = board_.subscriber_at(one) == board_.subscriber_at(other);
+  if (!races_jobs_ && options_.uses_conflicts) return compete || conflicts_.steps(one, other) != 0;
   const auto is_alike = [this](JobId job) { return producer_of(board_, job).content == Content::alike; };
   if (races_jobs_ && !board_.has_tag_keys && !board_.stores_offsets &&
       !(is_alike(one.job) && is_alike(other.job)) && !have_same_entity(board_, one.job, other.job))
     return false;
-  const std::vector<BoardStep>& own = board_.parts[one.place].steps;
-  const std::vector<BoardStep>& others = board_.parts[other.place].steps;
-  return one.queue == other.queue || board_.has_rows || (races_jobs_ && board_.shares_entities) ||
+  const std::vector<BoardStep>& own = board_.handler_at(one)->steps;
+  const std::vector<BoardStep>& others = board_.handler_at(other)->steps;
+  return compete || board_.has_rows || (races_jobs_ && board_.shares_entities) ||
          std::find_first_of(own.begin(), own.end(), others.begin(), others.end(),
                             [](const BoardStep& a, const BoardStep& b) {
                               return a.key != KeyOf::none && b.key != KeyOf::none &&
@@ -81,14 +82,14 @@ bool Races::is_running(const FaultPoint& attempt) const {
     if (!row.is_active()) return false;
     const Passage whose = simulation_.passage_of(state.deliveries[row.delivery]);
     return whose.job == attempt.job && whose.copy == attempt.copy && whose.number == attempt.number &&
-           whose.queue == attempt.queue;
+           whose.queue == attempt.queue && whose.route == attempt.route;
   });
 }
 
 // Without `held`, returns what all attempts do after the schedule's fault. With it, returns what one other
 // attempt of that job does while the schedule's last fault holds this one.
 std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sighting* held,
-                                            std::uint8_t rival_queue) {
+                                            SubscriberId rival) {
   checkpoints_.start(simulation_, {.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)},
                      schedule, held != nullptr ? fork_ : Fork{});
   simulation_.watch(&points_, only(Question::pausing) | only(Question::step_boundary));
@@ -111,7 +112,7 @@ std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sigh
           std::none_of(unpaused_.begin(), unpaused_.end(), is_this))
         return seen;
       const bool is_wanted =
-          held == nullptr || (point.queue == rival_queue && is_rival(point, held->point) &&
+          held == nullptr || (board_.subscriber_at(point) == rival && is_rival(point, held->point) &&
                               (seen.empty() || is_same_attempt(point, seen.front().point)));
       if (is_wanted) seen.push_back({point, now, now});
     }
@@ -145,28 +146,28 @@ void Races::race_after(const Schedule& schedule, const Visit& visit) {
   for (auto first = seen.begin(); first != seen.end(); ++first) {
     const FaultPoint& point = first->point;
     if (point.question != Question::pausing) continue;
-    std::vector<std::uint8_t> queues;  // of the attempts that it could meet
+    std::vector<SubscriberId> rivals;  // of the attempts that it could meet
     for (auto each = first; each != seen.end(); ++each) {
-      const std::uint8_t queue = each->point.queue;
-      if (std::find(queues.begin(), queues.end(), queue) == queues.end() && is_rival(each->point, point))
-        queues.push_back(queue);
+      const SubscriberId rival = board_.subscriber_at(each->point);
+      if (!std::ranges::contains(rivals, rival) && is_rival(each->point, point)) rivals.push_back(rival);
     }
-    if (queues.empty()) continue;
+    if (rivals.empty()) continue;
     const auto is_own = [&](const FaultPoint& each) { return is_same_attempt(each, point); };
     if (std::none_of(attempts.begin(), attempts.end(), is_own)) {
       if (std::find(jobs.begin(), jobs.end(), point.job) == jobs.end()) jobs.push_back(point.job);
       const auto of_job = std::count_if(attempts.begin(), attempts.end(), [&](const FaultPoint& each) {
-        return each.job == point.job && each.queue == point.queue;
+        return each.job == point.job && board_.subscriber_at(each) == board_.subscriber_at(point);
       });
       const auto rank = static_cast<std::size_t>(
           std::count_if(jobs.begin(), std::find(jobs.begin(), jobs.end(), point.job), [&](JobId job) {
+            if (board_.has_services) return &end_rules_of(board_, job) == &end_rules_of(board_, point.job);
             return !board_.shares_entities || &board_.users_of(job) == &board_.users_of(point.job);
           }));
       if (rank >= kMostRacedJobs || static_cast<std::size_t>(of_job) >= kMostRacedAttempts) continue;
       attempts.push_back(point);
     }
-    for (const std::uint8_t queue : queues) {
-      if (!pause_at(schedule, *first, queue, visit)) return;
+    for (const SubscriberId rival : rivals) {
+      if (!pause_at(schedule, *first, rival, visit)) return;
     }
   }
 }
@@ -193,7 +194,7 @@ bool Races::place_repeat(const Probe& probe, const Visit& visit) {
 // The attempt pauses until a claim that it made earlier has expired, and the second copy arrives just then.
 // `age` is the time since the attempt's first step with a key.
 bool Races::outlast_holds(const Probe& probe, const Sighting& held, Duration age, const Visit& visit) {
-  for (const BoardStep& step : std::span(board_.parts[held.point.place].steps).first(held.point.step)) {
+  for (const BoardStep& step : std::span(board_.handler_at(held.point)->steps).first(held.point.step)) {
     if (step.hold == kEndless) continue;
     for (const Duration expired : just_past({step.hold}, 0s, longest_pause_)) {
       if (age + expired > options_.assumed(board_).retry_within) continue;
@@ -204,20 +205,19 @@ bool Races::outlast_holds(const Probe& probe, const Sighting& held, Duration age
   return true;
 }
 
-bool Races::pause_at(const Schedule& schedule, const Sighting& first, std::uint8_t rival_queue,
+bool Races::pause_at(const Schedule& schedule, const Sighting& first, SubscriberId rival,
                      const Visit& visit) {
   // Each pause that this adds begins at first.at or later, so all its runs are alike until then.
   fork_ = options_.reuses_episodes ? Fork{first.at, schedule.size()} : Fork{};
   Time judged = kNever;
-  for (const Sighting& second :
-       observe(with_pause(schedule, first.point, longest_pause_), &first, rival_queue)) {
+  for (const Sighting& second : observe(with_pause(schedule, first.point, longest_pause_), &first, rival)) {
     if (second.just_after <= first.at) continue;
     const Schedule once = with_pause(schedule, first.point, second.just_after - first.at);
     if (std::exchange(judged, second.just_after) != second.just_after && !visit(once, fork_)) return false;
     if (second.point.question != Question::pausing) continue;
     Time resumed = kNever;
-    for (const Sighting& third :
-         observe(with_pause(once, second.point, longest_pause_), &second, first.point.queue)) {
+    for (const Sighting& third : observe(with_pause(once, second.point, longest_pause_), &second,
+                                         board_.subscriber_at(first.point))) {
       if (third.point.question == Question::pausing || third.just_after <= second.at) continue;
       if (std::exchange(resumed, third.just_after) == third.just_after) continue;
       if (!visit(with_pause(once, second.point, third.just_after - second.at), fork_)) return false;

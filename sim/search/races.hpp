@@ -40,15 +40,14 @@ class Races {
     Time at;
     Time just_after;  // before the next event
   };
-  std::vector<Sighting> observe(const Schedule& schedule, const Sighting* held, std::uint8_t rival_queue = 0);
+  std::vector<Sighting> observe(const Schedule& schedule, const Sighting* held, SubscriberId rival = {});
   [[nodiscard]] bool uses_key(const FaultPoint& point) const;
   [[nodiscard]] bool is_rival(const FaultPoint& one, const FaultPoint& other) const;
   [[nodiscard]] bool is_running(const FaultPoint& attempt) const;
   void race_after(const Schedule& schedule, const Visit& visit);
   bool place_repeat(const Probe& probe, const Visit& visit);
   bool outlast_holds(const Probe& probe, const Sighting& held, Duration age, const Visit& visit);
-  bool pause_at(const Schedule& schedule, const Sighting& first, std::uint8_t rival_queue,
-                const Visit& visit);
+  bool pause_at(const Schedule& schedule, const Sighting& first, SubscriberId rival, const Visit& visit);
 
   const Board& board_;
   const SearchOptions& options_;

@@ -7,6 +7,26 @@
 #include "sim/search/timers.hpp"
 
 namespace ackboard {
+namespace {
+
+// Whether the fault silences a link over which both a handler and its retry handler call. The default pause
+// grows with the timers, so no chain of retry topics could outlast it.
+bool silences_retry_handler(const Board& board, const Injection& fault) {
+  if (!is_moment_of(fault.point, Signal::disconnect) || !fault.point.after) return false;
+  const LinkId link{fault.point.place};
+  bool has_usual = false, has_retry = false;
+  for (const BoardHandler& handler : board.handlers_of(board.parts[index(board.links[index(link)].client)])) {
+    const Subscriber& subscriber = board.subscriber_of(handler);
+    const auto calls = [link](const BoardStep& step) {
+      return step.role == StepRole::calls && step.link == link;
+    };
+    if (!subscriber.is_scheduled && std::ranges::any_of(handler.handler(), calls))
+      (subscriber.is_for_recovery ? has_retry : has_usual) = true;
+  }
+  return has_usual && has_retry;
+}
+
+}  // namespace
 
 RunJudge::RunJudge(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
                    const JobCycle* cycle)
@@ -32,9 +52,7 @@ RunJudge::~RunJudge() {
   if (reached_ != nullptr) reached_->add(simulation_.reach());
 }
 
-Reach RunJudge::take_reach() {
-  return std::exchange(simulation_.reach(), {.parts = std::vector<Reach::OfPart>(board_.parts.size())});
-}
+Reach RunJudge::take_reach() { return std::exchange(simulation_.reach(), Reach::of(board_)); }
 
 MissedGoals RunJudge::excused_goals(std::span<const Injection> faults) const {
   return excusable_ != 0 && std::any_of(faults.begin(), faults.end(), is_pause) ? excusable_ : 0;
@@ -106,10 +124,17 @@ std::optional<MissedGoals> RunJudge::judge_rest(std::span<const Injection> fault
   MissedGoals missed = 0;
   if (tally.ending != Ending::drained && !judges_settled_) missed |= kUnsettled;
   if (options_.event_limit == 0 && tally.ending == Ending::event_limit) missed |= kEndlessRun;
+  const bool may_be_dead_lettered = options_.excuses_pauses && tally.counters.dead_lettered > 0 &&
+                                    tally.lost_writes == 0 && tally.half_done == 0 &&
+                                    std::ranges::any_of(faults, [this](const Injection& fault) {
+                                      return silences_retry_handler(board_, fault);
+                                    });
   for (std::size_t at = 0; at < goals_.size(); ++at) {
+    const ToldBy told_by = goals_[at].measure->told_by;
+    if (may_be_dead_lettered && (told_by == ToldBy::unapplied || told_by == ToldBy::dead_letter)) continue;
     std::optional<std::int64_t> value = goals_[at].measure->value(tally, board_);
     // A job that a fault has delayed past `until` has no outcome yet. `settled` or a doubt reports it.
-    if (value && goals_[at].measure->told_by == ToldBy::wrong_outcome && !faults.empty())
+    if (value && told_by == ToldBy::wrong_outcome && !faults.empty())
       *value -= static_cast<std::int64_t>(tally.cut_off_outcomes);
     // A time without a value means that a job was never done, which no pause excuses.
     if (!goals_[at].met_by(value)) missed |= (MissedGoals{1} << at) & ~(value ? excused_goals(faults) : 0);

@@ -27,7 +27,7 @@ inline bool is_pause(const Injection& fault) { return assumption_of(fault) == &A
 inline constexpr MissedGoals kEndlessRun = MissedGoals{1} << kMostSearchedGoals;
 
 // More events than most runs of this board take.
-inline std::uint64_t usual_run_length(const Board& board) { return 1000 + std::uint64_t{board.jobs} * 50; }
+inline std::uint64_t usual_run_length(const Board& board) { return 1000 + board.jobs * board.events_of_job; }
 
 // Copying, hashing or summing up the state takes about as long as this many events.
 inline std::uint64_t overhead_of_run(const Board& board) {

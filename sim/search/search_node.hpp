@@ -55,8 +55,7 @@ struct SearchNode {
 
   // Lets it stand for `before` with one fault more, too. The order of such calls makes no difference.
   void add_member(const SearchNode& before, const Explorer::Child& child, bool is_first) {
-    for (const auto& [codes, count] : before.members)
-      members[codes.with(code_of(child.fault.point))] += count;
+    for (const auto& [codes, count] : before.members) members[codes.with(child.place)] += count;
     Rank longer = before.rank.with(child);
     if (!is_first && rank < longer) return;
     rank = std::move(longer);

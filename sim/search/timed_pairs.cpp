@@ -16,13 +16,13 @@ namespace ackboard {
 namespace {
 
 // Spreads a limited amount of work: the kinds and places take turns, each with times from all over the run.
-std::multimap<std::size_t, Injection> in_turns(const Schedule& faults) {
+std::multimap<std::size_t, Injection> in_turns(const Board& board, const Schedule& faults) {
   std::size_t stride = faults.size() * 5 / 8 + 1;
   while (std::gcd(stride, faults.size()) > 1) ++stride;
   std::map<PlaceCode, std::size_t> rounds;
   std::multimap<std::size_t, Injection> turns;
   for (std::size_t at = 0; turns.size() < faults.size(); at = (at + stride) % faults.size())
-    turns.emplace(rounds[code_of(faults[at].point)]++, faults[at]);
+    turns.emplace(rounds[code_of(board, faults[at].point)]++, faults[at]);
   return turns;
 }
 
@@ -62,7 +62,7 @@ class PairTimer {
     commit(0, {{}, probes_at(board_, options_, jobs_, {}, &seen_), {}}, most_events_);
     // The first schedule that meets a situation stands for the others, so the longest faults go first.
     for (const Schedule* faults : {&longest_, &shorter_}) {
-      for (const auto& [round, first] : in_turns(*faults)) tasks_.push_back({{first}, {}, {}});
+      for (const auto& [round, first] : in_turns(board_, *faults)) tasks_.push_back({{first}, {}, {}});
     }
     if (options_.stage) options_.stage("timed pairs", tasks_.size());
     for_each_in_order(

@@ -82,9 +82,9 @@ class MeetingFinder {
   bool began_shared_step() {
     bool began = false;
     for (const FaultPoint& point : points_) {
-      const BoardStep& step = board_.parts[point.place].steps[point.step];
+      const BoardStep& step = board_.step_at(point);
       if (step.key != KeyOf::none || step.uses_rows || has_effect(step.role))
-        began = steps_seen_.emplace(point.queue, point.step).second || began;
+        began = steps_seen_.emplace(index(board_.subscriber_at(point)), point.step).second || began;
     }
     return began;
   }

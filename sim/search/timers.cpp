@@ -17,7 +17,9 @@ void add_timers(const Board& board, std::size_t at, std::vector<Duration>& timer
     if (const auto* list = std::get_if<SharedList<Duration>>(&value))
       timers.insert(timers.end(), list->begin(), list->end());
   }
-  for (const BoardStep& step : part.steps) {
+  for (const BoardStep& step : board.steps_of(part)) {
+    if (step.destination != kNoDestination)
+      timers.push_back(board.destinations[index(step.destination)].delay);
     if (step.link != kNoLink && !board.links[index(step.link)].to_store) timers.push_back(step.timeout);
     const std::span<const ParamSpec> options = step.kind->options();
     for (std::size_t option = 0; option < options.size(); ++option) {
@@ -121,8 +123,11 @@ Time next_expiry(const Simulation& simulation, Time after, bool with_windows) {
     const auto* broker =
         with_windows && board.known > 0 ? std::any_cast<BrokerParams>(&part.params) : nullptr;
     if (broker == nullptr || !broker->drops_repeats_for) continue;
-    for (std::size_t row = part.known_at; row < state.known.size(); row += board.known)
-      add(later(state.known[row], *broker->drops_repeats_for));
+    for (const RouteId route : part.routes) {
+      for (std::size_t row = board.routes[index(route)].known_at; row < state.known.size();
+           row += board.known)
+        add(later(state.known[row], *broker->drops_repeats_for));
+    }
   }
   for (const StoreRow& row : state.store_rows) add(row.expires);
   return first;

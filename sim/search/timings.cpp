@@ -16,12 +16,13 @@ namespace {
 constexpr std::uint32_t kProbedJobs = 2, kMostJobsSharingAcks = 16;
 
 // Whether acknowledging one message can settle another that is still being handled.
-bool shares_acknowledgments(const Board& board, std::size_t at) {
-  const Part& part = board.parts[at];
-  if (part.role != Role::consumer || part.workers < 2) return false;
-  const Link& link = board.links[index(part.links.front())];
-  return link.has_positions || board.params<BrokerParams>(link.server).ack_covers_earlier ||
-         board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(at)}).ack_every > 1;
+bool shares_acknowledgments(const Board& board, const FaultPoint& point) {
+  return board.parts[point.place].workers > 1 &&
+         std::ranges::any_of(board.handler_at(point)->inputs, [&](LinkId id) {
+           const Link& link = board.links[index(id)];
+           return link.has_positions || board.params<BrokerParams>(link.server).ack_covers_earlier ||
+                  link.settings.ack_every > 1;
+         });
 }
 
 // One unit of work: a fault, and what comes before it.
@@ -79,8 +80,7 @@ void add_crashes_after_late_marker(const Board& board, SearchOptions options, co
 // Whether the point is a store's work on a commit, or on a write outside a transaction.
 bool is_lasting_write(const Board& board, const FaultPoint& point) {
   if (point.question != Question::working || board.parts[point.place].role != Role::store) return false;
-  const Link& link = board.links[index(board.queues[point.queue].consumers.front())];
-  const std::vector<BoardStep>& steps = board.parts[index(link.client)].steps;
+  const std::vector<BoardStep>& steps = board.handler_at(point)->steps;
   if (point.step >= steps.size()) return true;
   const BoardStep& step = steps[point.step];
   return step.role == StepRole::closes ||
@@ -108,10 +108,10 @@ std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& op
   pauses.kinds = {find_fault_kind("slow")};
   for (const Probe& probe : probes_at(board, pauses, first_jobs(board, 1))) {
     const FaultPoint& point = probe.fault.point;
-    if (point.question == Question::pausing && point.step == 0 && shares_acknowledgments(board, point.place))
+    if (point.question == Question::pausing && point.step == 0 && shares_acknowledgments(board, point))
       add_crashes_during_pause(board, options, probe, tasks);
     if (point.question == Question::pausing && point.number == 1 &&
-        marker_lifetime(board, board.parts[point.place].steps[point.step]) != kEndless)
+        marker_lifetime(board, board.step_at(point)) != kEndless)
       add_crashes_after_late_marker(board, options, probe, tasks);
     if (is_lasting_write(board, point)) add_crashes_during_write(board, options, probe, tasks);
   }

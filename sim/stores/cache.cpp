@@ -172,10 +172,10 @@ Duration claim_hold(const Handler& handler, const BoardStep& step) {
   return is_lock && step.options[kUntilTimeout] == 0 ? Duration{step.options[kTtl]} : kEndless;
 }
 
-Sentence doubt_about_claim(const Board& board, const Part& worker, const BoardStep& claim) {
-  const auto& params = std::any_cast<const ConsumerParams&>(worker.params);
+Sentence doubt_about_claim(const Board& board, const BoardHandler& handler, const BoardStep& claim) {
+  const auto& params = board.params<ConsumerParams>(handler.part);
   const auto count = [&](StepRole role) {
-    return std::count_if(worker.steps.data(), &claim,
+    return std::count_if(handler.steps.data(), &claim,
                          [role](const BoardStep& step) { return step.role == role; });
   };
   if (count(StepRole::opens) > count(StepRole::closes))
@@ -190,10 +190,9 @@ Sentence doubt_about_claim(const Board& board, const Part& worker, const BoardSt
   if (claim.options[kUntilTimeout] != 0 && !params.timeout)
     return "has a claim that should end with the invocation, but no \"timeout\" is set, so it lasts for its "
            "whole TTL";
-  const bool is_shared =
-      (claim.key == KeyOf::entity && board.shares_entities && board.queues.size() > 1) ||
-      board.queues[index(board.links[index(worker.links.front())].queue)].consumers.size() > 1;
-  if (claim.link == kNoLink && (is_shared || !params.handler.preset.empty()))
+  const bool is_shared = (claim.key == KeyOf::entity && board.shares_entities && board.queues.size() > 1) ||
+                         board.subscriber_of(handler).handlers.size() > 1;
+  if (claim.link == kNoLink && (is_shared || !handler.stated->handler.preset.empty()))
     return "keeps its claims in the worker itself, where no other process sees them; link it to a cache or a "
            "database";
   return {};
@@ -304,8 +303,8 @@ void on_cache_event(Simulation& simulation, PartId part, const Event& event) {
   CallRow& call = request.call();
   const StepResult result =
       Store(simulation, part, simulation.params<CacheParams>(part))
-          .run({part, call.attempt, call.delivery, request.client().steps.data(), &call.entry, request.id},
-               request.step(), call.step, call.key);
+          .run({part, call.attempt, call.delivery, request.steps(), &call.entry, request.id}, request.step(),
+               call.step, call.key);
   request.answer(result == StepResult::repeat ? Answer::repeat
                  : result == StepResult::skip ? Answer::skip
                                               : Answer::done);

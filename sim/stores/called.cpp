@@ -39,13 +39,11 @@ class CalledRequest : Request {
   void finish() {
     if (step().role == StepRole::fetches) return finish_fetch();
     if (step().role == StepRole::tests) {
-      const Errand errand{part, call().attempt, call().delivery, client().steps.data(), &call().entry};
+      const Errand errand{part, call().attempt, call().delivery, steps(), &call().entry};
       return answer(meets_condition(simulation, errand, call().step) ? Answer::done : Answer::skip);
     }
     apply_effect(simulation, step(), part, call().attempt, call().delivery, call().entry);
-    if (const PartId broker = simulation.board().parts[index(part)].notifies;
-        broker != kNoPart && !step().undoes)
-      notify(broker);
+    if (step().destination != kNoDestination) notify(step().destination);
     const bool fails_now = fails(true);
     remember(fails_now && params_.remembers_errors);
     fails_now ? refuse(Answer::error) : answer(Answer::done);
@@ -69,16 +67,15 @@ class CalledRequest : Request {
   }
 
   // The provider stores the event together with the charge, so no fault can lose it on its way to the sender.
-  void notify(PartId broker) {
+  void notify(DestinationId destination) {
     State& state = simulation.state();
-    const SubmissionId event =
-        simulation.submit_again(state.messages[index(state.deliveries[call().delivery].message)], kNoEntry);
+    const SubmissionId event = simulation.submit_again(
+        state.messages[index(state.deliveries[call().delivery].message)], destination, kNoEntry);
     SubmissionRow& row = state.submissions[index(event)];
     row.state = SubmissionState::accepted;
-    row.entry = simulation.note(What::published, part, row.job, kNoMessage,
-                                ++simulation.relayed_row(row.job, broker).publishes, call().entry,
-                                link_detail(kNoLink));
-    Broker(simulation, broker).accept(event);
+    row.entry = simulation.note_publish(What::published, part, row, simulation.count_publish(row),
+                                        call().entry, link_detail(kNoLink));
+    Broker(simulation, simulation.board().route_of(destination).broker).accept(event);
   }
 
   void answer_again(std::uint32_t key) {
@@ -122,7 +119,9 @@ class CalledRequest : Request {
     if (params_.handling_time.shape == Delay::Shape::fixed) return params_.handling_time.mean;
     const Passage whose = simulation.passage_of(call());
     const std::uint32_t which = (whose.number << 8U) | call().request;
-    return simulation.draw(params_.handling_time, part, {index(whose.job), which});
+    return simulation.draw(
+        params_.handling_time, part,
+        {(std::uint64_t{simulation.handler_of(call()).name_hash} << 32U) | index(whose.job), which});
   }
 
   const CalledParams& params_;

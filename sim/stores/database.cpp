@@ -32,7 +32,7 @@ ACKBOARD_INLINE StepResult Store::run(const Errand& errand, const BoardStep& ste
       if (step.is_inside) {
         open.pending_effects |= 1U << place;
       } else {
-        put_in_outbox(errand);
+        put_in_outbox(errand, step);
       }
       return StepResult::go_on;
     case StepRole::applies:
@@ -162,7 +162,7 @@ StepResult Store::commit(const Errand& errand) {
   for (; closed.pending_effects != 0; closed.pending_effects &= closed.pending_effects - 1) {
     const auto step = static_cast<std::size_t>(std::countr_zero(closed.pending_effects));
     if (errand.steps[step].role == StepRole::publishes) {
-      put_in_outbox(errand);
+      put_in_outbox(errand, errand.steps[step]);
       continue;
     }
     if (errand.steps[step].role == StepRole::custom) [[unlikely]] {
@@ -194,10 +194,11 @@ void Store::commit_custom_step(const Errand& errand, std::size_t step) {
 }
 
 // It is of the same job, and names the same payment, as the message that was handled.
-void Store::put_in_outbox(const Errand& errand) {
+void Store::put_in_outbox(const Errand& errand, const BoardStep& step) {
   const MessageRow& handled = state_.messages[index(state_.deliveries[errand.delivery].message)];
-  note(What::put_in_outbox, errand);
-  const SubmissionId submission = simulation_.submit_again(handled, *errand.entry);
+  note(What::put_in_outbox, errand,
+       static_cast<std::uint8_t>(simulation_.board().destinations[index(step.destination)].route));
+  const SubmissionId submission = simulation_.submit_again(handled, step.destination, *errand.entry);
   state_.outbox.push_back({submission, part_id_});
   state_.submissions[index(submission)].last_published = state_.now;
   for (const LinkId link : simulation_.board().parts[index(part_id_)].links) {
@@ -350,9 +351,13 @@ class Database {
       const bool is_of_client =
           worker >= client.first_worker && worker < client.first_worker + client.workers;
       EntryId entry = cause;
-      if (is_of_client && row.is_open && (commits_too || !row.is_committing))
-        store().roll_back({part_id_, worker, row.delivery, client.steps.data(), &entry, kNone, at});
+      if (!is_of_client || !row.is_open || (!commits_too && row.is_committing)) continue;
+      store().roll_back({part_id_, worker, row.delivery, steps_of(row), &entry, kNone, at});
     }
+  }
+
+  [[nodiscard]] const BoardStep* steps_of(const TransactionRow& row) const {
+    return simulation_.handler_of(state_.deliveries[row.delivery]).steps.data();
   }
 
   // Marks as sent what lies before the row that the relay is at, and tells it how many there are.
@@ -397,7 +402,7 @@ class Database {
 
   ACKBOARD_INLINE void work(const Request& request) {
     CallRow& call = request.call();
-    const BoardStep* steps = simulation_.client_steps(call.link);
+    const BoardStep* steps = request.steps();
     const Errand errand{part_id_,    call.attempt, call.delivery,       steps,
                         &call.entry, request.id,   transaction_of(call)};
     if (call.rolls_back) {
@@ -411,7 +416,7 @@ class Database {
     const bool opens = steps[call.step].role == StepRole::opens;
     if ((steps[call.step].is_inside && !is_open(call)) || (opens && !is_awaited))
       return is_awaited ? request.answer(Answer::error) : void();
-    if (opens) end_earlier(call, steps);
+    if (opens) end_earlier(call);
     if (steps[call.step].role == StepRole::custom && waits_for_lock(request)) return;
     const StepResult result = store().run(errand, steps[call.step], call.step, call.key);
     if (result == StepResult::wait) return;  // it answers when the key is free
@@ -425,11 +430,11 @@ class Database {
 
   // What the worker left open when it went on to its next delivery. A commit takes its time all the same: the
   // new transaction has another connection, and that a backend of its own.
-  void end_earlier(CallRow& call, const BoardStep* steps) {
+  void end_earlier(CallRow& call) {
     const TransactionRow row = state_.transactions[call.attempt];
     if (!row.is_open) return;
     if (!row.is_committing)
-      return store().roll_back({part_id_, call.attempt, row.delivery, steps, &call.entry});
+      return store().roll_back({part_id_, call.attempt, row.delivery, steps_of(row), &call.entry});
     state_.transactions[call.attempt] = {};
     state_.transactions.push_back(row);
     state_.transactions.back().left_by = call.attempt;

@@ -126,7 +126,7 @@ class Store {
   StepResult run_on_rows(const Errand& errand, const BoardStep& step, std::size_t place);
   void apply(const Errand& errand, const BoardStep& step, std::size_t place);
   void commit_custom_step(const Errand& errand, std::size_t step);
-  void put_in_outbox(const Errand& errand);
+  void put_in_outbox(const Errand& errand, const BoardStep& step);
   void forget_old_rows() {
     if (params_.record_kept_for == kEndless) return;
     const std::uint32_t forgotten =

@@ -126,6 +126,7 @@ bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t p
   bool is_true = delivery.number > 1;
   if (step.condition.on == On::effect) is_true = finds_effect(simulation, errand, step);
   if (step.condition.on == On::enough) is_true = is_enough(simulation, step, errand.delivery);
+  if (step.condition.on == On::job_case) is_true = simulation.board().has_case(job, step.condition.job_case);
   if (step.condition.on == On::newer) is_true = is_newer(simulation, errand.delivery);
   note(is_true == step.condition.wants ? What::condition_met : What::step_skipped,
        condition_detail(place, step.condition.guards));
@@ -301,8 +302,7 @@ const MessageRow& Rows::message_of(std::uint32_t delivery) const {
 }
 
 const std::vector<BoardStep>& Rows::steps_of(std::uint32_t delivery) const {
-  const Board& board = simulation_.board();
-  return board.parts[index(board.links[index(state_.deliveries[delivery].link)].client)].steps;
+  return simulation_.handler_of(state_.deliveries[delivery]).steps;
 }
 
 StepResult Rows::note(What what, StepResult result, std::uint8_t detail) {

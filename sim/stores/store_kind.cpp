@@ -36,7 +36,8 @@ ACKBOARD_INLINE void Request::answer(Answer what) const {
 ACKBOARD_INLINE FaultPoint Request::point(Question question) const {
   const Passage whose = simulation.passage_of(call());
   return {question,      0,           false,     whose.step, static_cast<std::uint16_t>(part),
-          whose.request, whose.queue, whose.job, whose.copy, whose.number};
+          whose.request, whose.queue, whose.job, whose.copy, whose.number,
+          whose.route};
 }
 
 ACKBOARD_INLINE Duration Request::time_of_work(Duration usual) const {

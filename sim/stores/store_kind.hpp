@@ -51,7 +51,8 @@ class Request {
   [[nodiscard]] const Part& client() const {
     return simulation.board().parts[index(simulation.board().links[index(call().link)].client)];
   }
-  [[nodiscard]] const BoardStep& step() const { return simulation.client_steps(call().link)[call().step]; }
+  [[nodiscard]] const BoardStep* steps() const { return simulation.handler_of(call()).steps.data(); }
+  [[nodiscard]] const BoardStep& step() const { return steps()[call().step]; }
   // The handler has failed or ended, and sends the step again; see StepKind::runs_on_failure.
   [[nodiscard]] bool is_cleanup() const { return call().request == kCleanup; }
   static constexpr std::uint8_t kCleanup = 2;  // a worker never retries a request to a store

@@ -207,7 +207,7 @@ TEST_CASE("the goals that nobody wrote are missed exactly when a plain count of 
     bool is_fine = report.outcome.ending == Ending::drained;
     for (const Part& users : board.parts) {
       if (users.jobs == 0) continue;
-      const std::size_t due = std::max<std::size_t>(board.effects_of(users).size(), 1);
+      const std::size_t due = std::max<std::size_t>(board.effects_of_source(users).size(), 1);
       for (std::uint32_t at = 0; at < users.jobs; ++at) {
         const JobId job{static_cast<std::uint32_t>(users.first_job) + at};
         is_fine = is_fine && effects[job].size() == due && failed.count(job) == 0;

@@ -97,23 +97,22 @@ TEST_CASE("the limits of a board's queues and jobs are those on the page") {
   check_rejected("Jobs on a", jobs);
 }
 
-TEST_CASE("a chain of brokers may be as long as the page says") {
-  json chain = with("/board/payments/kind", "worker");
+TEST_CASE("a worker may have as many handlers as the page says") {
+  json chain = with("/board/payments", json{{"kind", "worker"}});
   chain.erase("variants");
-  std::string last = "payments";
-  const auto add_broker = [&](std::size_t number) {
-    const std::string broker = "b" + std::to_string(number), worker = "w" + std::to_string(number);
-    chain["board"][last]["handler"] = {"publish", "ack"};
-    chain["board"][broker] = {{"kind", "broker"}};
-    chain["board"][worker] = {{"kind", "worker"}};
-    chain["links"].push_back({{"from", last}, {"to", broker}, {"protocol", "amqp"}});
-    chain["links"].push_back({{"from", broker}, {"to", worker}, {"protocol", "amqp"}});
-    last = worker;
-  };
-  for (std::size_t number = 2; number <= limit_of("Brokers in a row"); ++number) add_broker(number);
-  CHECK(ackboard_says({"check", "-"}, chain.dump()).status == 0);
-  add_broker(0);
-  check_rejected("Brokers in a row", chain);
+  chain.erase("faults");
+  chain["board"]["users"]["topic"] = "t1";
+  chain["links"].push_back({{"from", "payments"}, {"to", "broker"}, {"protocol", "amqp"}});
+  json& handlers = chain["board"]["payments"]["handlers"];
+  const std::size_t most = limit_of("Handlers of a worker");
+  for (std::size_t number = 1; number <= most; ++number)
+    handlers["t" + std::to_string(number)] = {
+        {{"step", "publish"}, {"topic", "t" + std::to_string(number + 1)}}, "ack"};
+  const auto checked = ackboard_says({"check", "-"}, chain.dump());
+  INFO(checked.error);
+  CHECK(checked.status == 0);
+  handlers["t" + std::to_string(most + 1)] = {"effect", "ack"};
+  check_rejected("Handlers of a worker", chain);
 }
 
 TEST_CASE("the limits of the commands are those on the page") {

@@ -49,7 +49,10 @@ void check_agreement(const Sequence& sequence) {
     steps.insert(row.step);
     lanes.insert({row.from, row.to});
     const std::string& step = sequence.steps.at(row.step).text;
-    const std::string label = without_quotes(row.text);
+    // A lane names only the worker, so its row begins with the name of the handler.
+    const std::size_t colon = row.text.starts_with("“") ? row.text.find("”: ") : std::string::npos;
+    const std::string label = without_quotes(
+        colon == std::string::npos ? row.text : row.text.substr(row.text.find(' ', colon) + 1));
     const std::string action = label.substr(label.starts_with("after ") ? label.find(", ") + 2 : 0);
     if (!is_clean(step) || without_quotes(step).find(action) == std::string::npos) problems.push_back(step);
   }

@@ -12,8 +12,9 @@ TEST_CASE("a kind without words of its own applies an effect") {
   PartKind plain = *payments.kind;
   plain.effect = {};
   payments.kind = &plain;
-  for (Part& part : board.parts) {
-    for (Effect& effect : part.effects) effect = {"effect", plain.effect.done};
+  for (Effect& effect : board.groups.front().effects) {
+    effect.name = "effect";
+    effect.done = plain.effect.done;
   }
   CHECK(told_of(board) == Sentences{"Job 1 was applied at 0.151 s and again at 0.308 s: its acknowledgment "
                                     "was lost with its connection at 0.151 s, the broker delivered it again "

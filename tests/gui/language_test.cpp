@@ -94,7 +94,7 @@ class Names {
     for (const EmbeddedFile& file : design_files()) add_words(words_, file.name);
     for (const ProtocolKind* kind : protocol_kinds()) add_words(words_, kind->name);
     add_words(words_, "set true only_if newer handling_time");  // of a step, as a file has them
-    add_words(words_, "if unless undoes enough add_to_read from becomes");
+    add_words(words_, "if unless undoes enough add_to_read from becomes handlers");
     add_words(words_, "event_key_jmespath");  // an option of Powertools
     for (const StepKind* kind : step_kinds()) {
       add_words(words_, kind->name);
@@ -108,10 +108,14 @@ class Names {
     if (player.session.boards() == 0) return;
     for (const Member& part : player.session.seen().find("board")->members) add_words(words_, part.name);
     for (const std::string& variant : player.session.variants()) add_words(words_, variant);
-    for (const Part& part : player.session.board(0).playback.board().parts) {
-      add_words(words_, part.name);
-      for (const Effect& effect : part.effects) add_words(words_, effect.name);
+    for (const Part& part : player.session.board(0).playback.board().parts) add_words(words_, part.name);
+    for (const JobGroup& group : player.session.board(0).playback.board().groups) {
+      for (const Effect& effect : group.effects) add_words(words_, effect.name);
     }
+    for (const Route& route : player.session.board(0).playback.board().routes) add_words(words_, route.topic);
+    for (const std::string& each : player.session.board(0).playback.board().cases) add_words(words_, each);
+    for (const BoardHandler& each : player.session.board(0).playback.board().handlers)
+      add_words(words_, each.name());
     for (const AllowedOutcome& each : player.session.board(0).playback.board().outcomes)
       add_words(words_, each.name);
     add_words(words_, player.session.name());
@@ -164,8 +168,9 @@ class Reader {
       add_words(words, without_letters_of_nobody(line));
       for (const std::string& word : words) {
         // The window's edge can cut a card of a wide board.
-        const bool is_cut_name = (line.find(word + "…") != std::string::npos && names_.has_start(word)) ||
-                                 (line == word && names_.has_end(word));
+        const bool is_cut_name =
+            ((line.contains(word + "…") || line.ends_with(word)) && names_.has_start(word)) ||
+            (line == word && names_.has_end(word));
         if (word.size() > 1 && !names_.has(word) && !is_cut_name) unsaid_.emplace(readable(line), word);
       }
     }

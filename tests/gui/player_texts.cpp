@@ -13,6 +13,7 @@
 #include "io/files/embedded.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/values/named_handlers.hpp"
 #include "io/values/value_parts.hpp"
 #include "levels/level/level.hpp"
 #include "sim/measure_kind.hpp"
@@ -108,8 +109,8 @@ void add_levels(Texts& texts) {
     if (!lesson.break_first.empty()) add(texts, lesson.break_first);
     for (const std::string& hint : lesson.hints) add(texts, hint);
     if (lesson.prediction) add(texts, lesson.prediction->question), add(texts, lesson.prediction->because);
-    for (const Part& part : read->untouched.board.parts) {
-      for (const Effect& effect : part.effects) add(texts, name_as_words(effect.name));
+    for (const JobGroup& group : read->untouched.board.groups) {
+      for (const Effect& effect : group.effects) add(texts, name_as_words(effect.name));
     }
   }
 }
@@ -161,7 +162,8 @@ void add_declarations(Texts& texts) {
     add(texts, kind->meaning);
     add_params(texts, step_params(*kind));
   }
-  add_params(texts, link_params().subspan(2));  // the editor has no field for the two ends
+  add_params(texts, link_params().subspan(2));           // the editor has no field for the two ends
+  add_params(texts, named_handler_params().subspan(2));  // the two lists of steps have no field either
   for (const HandlerPreset& preset : handler_presets()) add(texts, preset.meaning);
   std::vector<const MeasureKind*> measures{&applied_or_withdrawn(false), &applied_or_withdrawn(true)};
   measures.insert(measures.end(), measure_kinds().begin(), measure_kinds().end());

@@ -74,7 +74,7 @@ TEST_CASE("a level is won by the keyboard alone", "[player][stage]") {
     driver.key(Key::remove);
   }
   for (const HandlerStep& step :
-       level.solution.board.parts[index(worker_of(level.solution.board))].steps.empty()
+       level.solution.board.handlers.front().steps.empty()
            ? std::vector<HandlerStep>{}
            : std::get<Handler>(changes_between(level, level.solution.board).front().value).steps)
     driver.press_by_keyboard("add " + step_words(value_from_text(handler_step_text(step))));

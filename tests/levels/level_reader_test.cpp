@@ -235,6 +235,14 @@ TEST_CASE("a handler is built of steps or chosen from a list") {
             .empty());  // they differ in what they state
 }
 
+TEST_CASE("a level is no board of services, and no change makes it one") {
+  CHECK(spoilt(R"("jobs": 3)", R"("jobs": 3, "topic": "orders")").contains("A level cannot have topics"));
+  CHECK(spoilt("board.broker.redelivery", "board.broker.delay")
+            .contains("A level cannot let this be changed."));
+  CHECK(spoilt(R"("commit", "ack"]})", R"("commit", "ack", {"step": "publish", "delay": "1 s"}]})")
+            .contains("A level cannot offer a step with"));
+}
+
 TEST_CASE("a level has three hints") {
   CHECK(spoilt(", \"Three.\"", "") ==
         "26:14 level.hints: Expected three hints (a question, the place, the answer), found 2.\n");

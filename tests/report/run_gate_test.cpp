@@ -85,7 +85,7 @@ TEST_CASE("a weakened goal is a regression, and a reworded or tightened one is n
   CHECK(status_since({"goals.applied=at least 9"}, {}) == 0);
   CHECK(status_since({}, {"goals.settled=any"}) == 1);
   CHECK(status_since({"goals.settled=true"}, {}) == 0);
-  CHECK(status_since({}, {"board.shop.jobs=8"}) == 0);
+  CHECK(status_since({}, {"board.shop.jobs=12"}) == 0);
 }
 
 TEST_CASE("a removed fault and a lowered assumption are regressions") {

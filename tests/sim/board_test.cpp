@@ -65,7 +65,7 @@ TEST_CASE("links that make no sense are named by their place") {
   BoardDraft draft = three_parts();
   draft.links.push_back(draft_link("user", "broker", "amqp", 1ms));         // 2: no such part
   draft.links.push_back(draft_link("broker", "payment", "amqp", 1ms));      // 3: no such part
-  draft.links.push_back(draft_link("users", "payments", "http2", 1ms));     // 4: past the broker
+  draft.links.push_back(draft_link("users", "users", "http2", 1ms));        // 4: no part that takes requests
   draft.links.push_back(draft_link("payments", "users", "amqp", 1ms));      // 5: backwards
   draft.links.push_back(draft_link("broker", "users", "amqp", 1ms));        // 6: backwards
   draft.links.push_back(draft_link("broker", "broker", "amqp", 1ms));       // 7: to itself
@@ -83,7 +83,7 @@ TEST_CASE("each part has the links that its role needs") {
   draft.parts.push_back(draft_part("broker2", "broker"));
   draft.links.push_back(draft_link("users", "broker2", "amqp", 1ms));
   draft.links.push_back(draft_link("broker2", "payments", "http2", 1ms));
-  CHECK(places(draft) == Places{"board.users", "board.payments"});  // two links each
+  CHECK(places(draft) == Places{"board.users"});  // only a worker may have two brokers
 }
 
 TEST_CASE("a machine runs at most 50 workers for each virtual processor") {

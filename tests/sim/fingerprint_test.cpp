@@ -60,17 +60,17 @@ void check_scenario(const std::string& file, const std::vector<Pinned>& pinned) 
 const std::vector<Pinned>& random_boards() {
   static const std::vector<Pinned> all{
       {0x27cecad25f458e92U, 0x9f8d258470e0e6ffU}, {0x3a333f8482f197d2U, 0xcdf6b00367850919U},
-      {0x9ce0863c5a9f50a7U, 0x4d2fddd5e5677714U}, {0x4d88efefc5755096U, 0x2755cb8e1b3e92e0U},
+      {0x72457b83e6b82ceaU, 0x00851006c83b6247U}, {0x4d88efefc5755096U, 0x2755cb8e1b3e92e0U},
       {0x823b6dc4653de02eU, 0xe3657d8ad92e47a8U}, {0x68518e0637209ba1U, 0xbf3af513ee388e33U},
-      {0x9cf3c11a32ecc099U, 0x41768336d7617477U}, {0x0d689c8d8cab4756U, 0x135e57af48b9ae13U},
+      {0x9cf3c11a32ecc099U, 0x41768336d7617477U}, {0x21ffe2cf9ada698dU, 0x67930a896b24e6b8U},
       {0x78d2055300aec01eU, 0xe6c5b21a72402566U}, {0x72abbd315b83b6faU, 0x34504acf28d19c8cU},
       {0x34b1c1b0faac19b6U, 0x4d27e20392f34f2cU}, {0xfc537bf715d51e06U, 0x74a4f4779ee94555U},
-      {0x65ad5c5f9df92795U, 0xa8dd5c0c7cd9f64bU}, {0xeabc277f2004d78aU, 0xba6a55a4c215cc8cU},
+      {0x65ad5c5f9df92795U, 0xa8dd5c0c7cd9f64bU}, {0x841615e3b838f31dU, 0xba6a55a4c215cc8cU},
       {0x616d18bad479d113U, 0x14c5e2db56f45a26U}, {0xe6134c6fc50ca94aU, 0xe6ea8f1b875110e2U},
       {0x659cfff94638990fU, 0x0bd6275296af7e9fU}, {0xb8bcd67d38055e60U, 0xc2602803fffd812aU},
-      {0xcdfe3f13c03b1186U, 0x43561d55b95eca2dU}, {0x5195505417ccef37U, 0x8e46e0d98fccc735U},
+      {0x0a236b5e7c32191fU, 0x5380edce27c1ef32U}, {0x5195505417ccef37U, 0x8e46e0d98fccc735U},
       {0x166d3ba3ff5e3903U, 0xd7108857f057584bU}, {0xcfcae56388ef44deU, 0x48e2d1f2f8f3c8e3U},
-      {0x8c359c5c0588ae5dU, 0x3785d03c67e18d33U}, {0x2d07aa582f65a938U, 0xe7bf8a366607f73aU},
+      {0xf9f81402552a0210U, 0x9b0421bffbc1e44aU}, {0x2d07aa582f65a938U, 0xe7bf8a366607f73aU},
   };
   return all;
 }

@@ -74,8 +74,9 @@ class Sample {
     state.store_rows = {{.expires = kStart + 1h, .hash_bytes = [](const std::byte*, StateHasher&) {}}};
     state.partitions.resize(1);
     state.members.resize(1);
-    simulation.part_state<ConsumerState>(PartId{2}).kept = 1;
-    simulation.part_state<ConsumerState>(PartId{2}).last_kept = 0;
+    state.attempt_counts.resize(1);
+    state.links[0].kept = 1;
+    state.links[0].last_kept = 0;
   }
 
   // `unhashed` lists the fields that neither hash includes; `exact`, those that only the state hash includes.
@@ -138,8 +139,9 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
     sample.state.jobs[0] = saved;
   }
   // `call` is the latest request of the attempt that publishes it.
-  FIELDS(state.submissions[0], "entry call", "job identity amount stored_by lacks_confirm", last_published,
-         job, previous, next, entry, state, publishes, identity, amount, stored_by, lacks_confirm, call);
+  FIELDS(state.submissions[0], "entry call", "job identity amount stored_by lacks_confirm destination",
+         last_published, job, previous, next, entry, state, publishes, identity, amount, stored_by,
+         lacks_confirm, call, destination);
   FIELDS(state.effects[0], "entry", "first", first, entry, effects);
   FIELDS(state.undos[0], "", "last redone", last, cancelled, surplus, redone, stands, is_declined,
          changed_by);
@@ -154,7 +156,7 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   // change of `broker` names a part without a limit of tries.
   FIELDS(state.messages[0], "job latest entry identity partition copy", "place since renamed", job,
          submission, place, deliveries, spared, latest, entry, copy, since, state, queue, identity, partition,
-         broker, renamed);
+         broker, renamed, route);
   // The list of unsettled deliveries follows from their order and their leases.
   FIELDS(state.deliveries[0], "timer previous next entry", "tag in_batch", lease_end, lease_sequence,
          received, timer, message, number, tag, previous, next, next_buffered, entry, link, session,
@@ -163,11 +165,12 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   FIELDS(state.partitions[0], "committed", "", owner, next_owner, moves, has_position, position, committed);
   FIELDS(state.members[0], "", "", process, awaited, is_in, gives_up);
   FIELDS(state.positions[0], "entry", "", delivery, entry, awaited, is_due);
-  // Idle workers are interchangeable. `first_call` follows from `requests`.
-  FIELDS(state.attempts[0], "event next_free entry first_call poll_timer silence_timer kill_timer kept_by",
+  // Idle workers are interchangeable. `first_call` follows from `requests`, and `handler` from the delivery.
+  FIELDS(state.attempts[0],
+         "event next_free entry first_call poll_timer silence_timer kill_timer kept_by handler",
          "started number call batch failure", started, delivery, event, next_free, number, entry, call,
-         first_call, batch, poll_timer, silence_timer, kill_timer, kept_by, step, requests, failure, phase,
-         open, throws, acknowledged, holds_place, applied_first, has_effect, gives_up);
+         first_call, batch, poll_timer, silence_timer, kill_timer, kept_by, handler, step, requests, failure,
+         phase, open, throws, acknowledged, holds_place, applied_first, has_effect, gives_up);
   // `left_by` is the attempt of the pending commit.
   FIELDS(state.transactions[0], "left_by", "key looked_up delivery is_committing awaits_result was_there",
          key, looked_up, locked, pending_effects, outdated, delivery, left_by, was_missed, is_open,
@@ -180,13 +183,14 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   auto& [row_key, row_store, expires, hash_bytes, bytes] = sample.state.store_rows[0];
   sample.check("store", "expires", "key, store, expires", row_key, row_store, expires);
   // These follow from the step and the delivery.
-  FIELDS(state.calls[0], "key entry link submission", "session takes", key, attempt, delivery, entry, link,
-         session, step, request, rolls_back, submission, takes);
+  FIELDS(state.calls[0], "key entry link submission handler", "session takes", key, attempt, delivery, entry,
+         link, session, step, request, rolls_back, handler, submission, takes);
   // `reads` is recomputed at each dispatch. `connected_at` counts because this worker blocks its connection.
-  FIELDS(state.links[0], "reads connecting lost",
+  FIELDS(state.links[0], "reads connecting lost renewal_pending commit_pending gives_up_for",
          "cuts tags ticks_from connected_at silent_until loses_all to_client to_server", client_session,
          server_session, client_up, server_up, reads, cuts, outstanding, connecting, tags, ticks_from,
-         connected_at, lost, silent_until, loses_all, to_client, to_server);
+         connected_at, lost, silent_until, loses_all, renewal_pending, commit_pending, gives_up, gives_up_for,
+         kept, last_kept, to_client, to_server);
   // The list of kept keys follows from State::kept and the keys that are still recorded.
   FIELDS(state.parts[0], "oldest_key newest_key", "record_rows", up, crashes, oldest_key, newest_key, sent,
          record_rows, frozen_until);
@@ -204,16 +208,16 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          "oldest newest lease_timer lease_timer_for lease_timer_at held", "", oldest, newest, lease_timer,
          swept, sweep_at, lease_timer_for, lease_timer_at, held, dispatch_pending, redrive_pending);
   FIELDS(simulation.part_state<ConsumerState>(PartId{2}),
-         "first_buffered last_buffered first_free batch_pending renewal_pending commit_pending settles_batch "
-         "gives_up_for",
-         "", first_buffered, last_buffered, first_free, batch_pending, renewal_pending, last_sent, kept,
-         last_kept, commit_pending, settles_batch, gives_up, gives_up_for);
+         "first_buffered last_buffered first_free batch_pending settles_batch links_giving_up", "",
+         first_buffered, last_buffered, first_free, batch_pending, settles_batch, links_giving_up,
+         next_polled, last_sent);
 
   State& state = sample.state;
-  sample.check("fingerprint", "skipped known enqueued fault_hits",
-               "now, skipped, known, enqueued, record, load, next_consumer, fault_hits, fingerprint",
-               state.now, state.skipped, state.known[0], state.enqueued[0], state.record[0], state.load[0],
-               state.next_consumer[0], state.fault_hits[0], state.fingerprint);
+  sample.check(
+      "fingerprint", "skipped known enqueued fault_hits attempt_counts",
+      "attempt_counts, now, skipped, known, enqueued, record, load, next_consumer, fault_hits, fingerprint",
+      state.attempt_counts[0], state.now, state.skipped, state.known[0], state.enqueued[0], state.record[0],
+      state.load[0], state.next_consumer[0], state.fault_hits[0], state.fingerprint);
 }
 
 TEST_CASE("the outcome hash has the age of a message only until it is settled") {

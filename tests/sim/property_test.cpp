@@ -7,7 +7,8 @@
 namespace ackboard::property_test {
 namespace {
 
-constexpr std::uint64_t kBoards = 6000, kBoardsWithTopics = 3000, kOthers = 2000, kDesignBoards = 1000;
+constexpr std::uint64_t kBoards = 6000, kBoardsWithTopics = 3000, kOthers = 2000, kDesignBoards = 1000,
+                        kServiceBoards = 150;
 
 enum class Of { safe_queues, queues, chains };
 
@@ -25,6 +26,7 @@ void must_hold(Property property, Of what = Of::queues) {
   if (what != Of::safe_queues) try_all(kLimits, kOthers);
   if (what != Of::chains) return;
   try_all(kChains, kOthers);
+  try_all(kServices, kServiceBoards);
   for (const std::uint64_t family : {std::uint64_t{0}, kTopics, kLimits, kChains})
     try_all(kPauses + family, kOthers / 8);
 }
@@ -67,7 +69,7 @@ TEST_CASE("a finished run can drop all its requests, and its deliveries unless i
       REQUIRE(row.call != kNone);
       const CallRow& call = state.calls[row.call];
       const Part& worker = sample.board.parts[index(sample.board.links[index(call.link)].client)];
-      CHECK(worker.steps.at(call.step).kind->name == "claim");
+      CHECK(sample.board.handlers_of(worker)[call.handler].steps.at(call.step).kind->name == "claim");
     }
     if (!state.waiting.empty()) continue;
     simulation.drop_finished_rows();
@@ -151,6 +153,8 @@ TEST_CASE("the cause of an entry lies behind it and can have caused it", "[slow]
 
 TEST_CASE("every measure of a random board follows from its trace", "[slow]") {
   must_hold(measures_follow_from_the_trace);
+  for (std::uint64_t number = kServices; number < kServices + kServiceBoards; number += kOneIn)
+    REQUIRE(broken(measures_follow_from_the_trace, number) == "");
 }
 
 }  // namespace ackboard::property_test

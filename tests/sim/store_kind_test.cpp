@@ -144,7 +144,7 @@ Tally tally_of(const Design& design) {
 
 TEST_CASE("a worker uses a new kind of store beside its database") {
   const Board board = must_make(draft_of({}));
-  const Part& worker = board.parts[2];
+  const BoardHandler& worker = board.handlers.front();
   CHECK(board.record_keeper(worker).name == "db");
   CHECK(board.links[index(worker.steps[1].link)].name == "worker->locker");
   CHECK(worker.steps[4].link == worker.steps[1].link);

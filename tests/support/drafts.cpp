@@ -2,6 +2,8 @@
 
 #include <stdexcept>
 
+#include "io/text/layout.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -73,6 +75,12 @@ struct ValueText {
   std::string operator()(std::string_view value) const { return std::string(value); }
   std::string operator()(const Arrivals& value) const { return text_of(value); }
   std::string operator()(const Handler& value) const { return text_of(value); }
+  std::string operator()(const std::vector<std::string>& value) const { return joined(value, ","); }
+  std::string operator()(const std::vector<NamedHandler>& value) const {
+    std::string out;
+    for (const NamedHandler& each : value) out += ' ' + each.name + ':' + text_of(each.handler);
+    return out;
+  }
   std::string operator()(const SharedList<Duration>& value) const {
     std::string out;
     for (const Duration each : value) out += ' ' + text_of(each);

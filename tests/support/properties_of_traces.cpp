@@ -30,9 +30,15 @@ const std::vector<Causes>& known_causes() {
       {What::ignored, {What::published, What::slowed}},
       {What::stored, {What::published, What::slowed}},
       {What::refused, {What::published, What::slowed}},
-      {What::confirm_lost, {What::stored, What::refused, What::ignored, What::unrouted}},
-      {What::confirmed, {What::stored, What::slowed, What::ignored, What::unrouted}},
-      {What::sent, {What::stored, What::lease_ended, What::returned, What::reopened, What::redriven}},
+      {What::confirm_lost,
+       {What::stored, What::not_subscribed, What::refused, What::ignored, What::unrouted}},
+      // The response to a producer's request is its handler's acknowledgment.
+      {What::confirmed,
+       {What::stored, What::acknowledged, What::not_subscribed, What::slowed, What::ignored, What::unrouted}},
+      {What::not_subscribed, {What::published, What::slowed}},
+      {What::delayed, {What::stored}},
+      {What::sent,
+       {What::stored, What::delay_ended, What::lease_ended, What::returned, What::reopened, What::redriven}},
       {What::redriven, {What::dead_lettered}},
       {What::partition_moved, {What::member_gone, What::subscribed, What::polled_late}},
       // A broker that was down when a process died hears of it from the one that came instead.
@@ -241,8 +247,8 @@ namespace {
 
 // Whose record a consumer looks at.
 PartId keeper_of(const Board& board, PartId consumer) {
-  return PartId{
-      static_cast<std::uint16_t>(&board.record_keeper(board.parts[index(consumer)]) - board.parts.data())};
+  return PartId{static_cast<std::uint16_t>(
+      &board.record_keeper(board.handlers_of(board.parts[index(consumer)]).front()) - board.parts.data())};
 }
 
 bool share_their_records(const Board& board) {
@@ -256,9 +262,10 @@ bool share_their_records(const Board& board) {
 
 // Subscribers that each charge the card for one payment charge it twice, whatever they remember.
 bool may_charge_twice(const Board& board) {
-  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
-    return part.queues.size() > 1 && std::any_of(part.effects.begin(), part.effects.end(),
-                                                 [](const Effect& each) { return each.is_charge(); });
+  return std::any_of(board.parts.begin(), board.parts.end(), [&board](const Part& part) {
+    return part.role == Role::publisher && board.route_of(part.destination).takers.size() > 1 &&
+           std::ranges::any_of(board.effects_of_source(part),
+                               [](const Effect& each) { return each.is_charge(); });
   });
 }
 
@@ -318,10 +325,8 @@ std::string lasting_claim_stops_every_repeat(const Sample& sample) {
   if (!fits(sample, draft)) return {};
   const Board board = must_make(draft);
   std::map<QueueId, std::set<std::uint16_t>> spaces;
-  for (const Part& part : board.parts) {
-    if (part.role == Role::consumer)
-      spaces[board.links[index(part.links.front())].queue].insert(part.steps.front().key_space);
-  }
+  for (const BoardHandler& handler : board.handlers)
+    spaces[board.input_of(handler).queue].insert(handler.steps.front().key_space);
   const auto is_split = [](const auto& queue) { return queue.second.size() > 1; };
   if (std::any_of(spaces.begin(), spaces.end(), is_split) || may_charge_twice(board)) return {};
   Simulation simulation(board);

@@ -1,11 +1,14 @@
 #include "tests/support/random_designs.hpp"
 
 #include <algorithm>
+#include <stdexcept>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "io/scenario/scenario.hpp"
 #include "tests/support/drafts.hpp"
+#include "tests/support/random_services.hpp"
 
 namespace ackboard {
 namespace {
@@ -286,7 +289,13 @@ class DesignRoller {
 }  // namespace
 
 BoardDraft random_design(std::uint64_t number) {
-  return number < kDesigns ? random_draft(number) : DesignRoller(number).roll();
+  if (number < kServices) return number < kDesigns ? random_draft(number) : DesignRoller(number).roll();
+  const std::string text = random_services(number).dump();
+  const auto scenario = read_scenario(text, {});
+  if (!scenario)
+    throw std::logic_error(scenario.error().front().path + ": " + scenario.error().front().message + '\n' +
+                           text);
+  return *scenario->variants.front().board.draft;
 }
 
 }  // namespace ackboard

@@ -10,7 +10,10 @@ namespace ackboard {
 // The first number of this family of boards.
 inline constexpr std::uint64_t kDesigns = 2 * kPauses;
 
-// Returns the board of that number: a board of this family from kDesigns on, otherwise random_draft(number).
+// The first number of the boards of random_services().
+inline constexpr std::uint64_t kServices = 2 * kDesigns;
+
+// Returns the board of that number, from the family to which the number belongs.
 BoardDraft random_design(std::uint64_t number);
 
 }  // namespace ackboard

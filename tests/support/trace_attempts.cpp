@@ -55,13 +55,14 @@ bool is_own_doing(std::span<const Entry> trace, const Entry& stop) {
 std::vector<TraceAttempt> attempts_of(std::span<const Entry> trace) {
   std::vector<TraceAttempt> attempts;
   std::map<std::pair<MessageId, std::uint32_t>, std::size_t> open;  // one attempt for each delivery
-  std::map<JobId, std::uint32_t> numbers;
+  std::map<std::pair<JobId, QueueId>, std::uint32_t> numbers;
   for (std::size_t at = 0; at < trace.size(); ++at) {
     const Entry& entry = trace[at];
     if (entry.message == kNoMessage || entry.delivery == 0 || !is_made_by_a_worker(entry.what)) continue;
     if (entry.what == What::attempt_started) {
       open[{entry.message, entry.delivery}] = attempts.size();
-      attempts.push_back({entry.part, entry.job, entry.message, entry.delivery, ++numbers[entry.job], {}});
+      attempts.push_back(
+          {entry.part, entry.job, entry.message, entry.delivery, ++numbers[{entry.job, entry.queue}], {}});
     }
     const auto found = open.find({entry.message, entry.delivery});
     if (found == open.end()) continue;  // slow on its way
@@ -78,9 +79,13 @@ std::vector<TraceAttempt> attempts_of(std::span<const Entry> trace) {
   return attempts;
 }
 
-bool asks_nobody(const Part& part) {
-  return std::all_of(part.steps.begin(), part.steps.end(),
-                     [](const BoardStep& step) { return step.link == kNoLink; });
+bool asks_nobody(const BoardHandler& handler) {
+  return std::ranges::all_of(handler.steps, [](const BoardStep& step) { return step.link == kNoLink; });
+}
+
+const BoardHandler& handler_of(std::span<const Entry> trace, const Board& board,
+                               const TraceAttempt& attempt) {
+  return *board.handler_at(entry_of(trace, attempt.made.front()));
 }
 
 // Each step that is done says so in one entry. Only a commit says more: one entry for each effect that counts
@@ -128,7 +133,7 @@ std::vector<EntryId> steps_done(std::span<const Entry> trace, const TraceAttempt
 
 // A step begins at once when the one before it is done, unless the attempt was over then.
 std::size_t effects_begun(std::span<const Entry> trace, const Board& board, const TraceAttempt& attempt) {
-  const std::vector<BoardStep>& steps = board.parts[index(attempt.part)].steps;
+  const std::vector<BoardStep>& steps = handler_of(trace, board, attempt).steps;
   const std::size_t done = steps_done(trace, attempt).size();
   std::size_t begun = 0;
   for (std::size_t at = 0; at < done; ++at) begun += std::size_t{steps[at].kind->role == StepRole::applies};
@@ -144,8 +149,8 @@ std::size_t effects_begun(std::span<const Entry> trace, const Board& board, cons
 std::map<HandlingKey, Duration> handling_times(std::span<const Entry> trace, const Board& board) {
   std::map<HandlingKey, Duration> times;
   for (const TraceAttempt& attempt : attempts_of(trace)) {
-    const std::vector<BoardStep>& steps = board.parts[index(attempt.part)].steps;
-    if (!asks_nobody(board.parts[index(attempt.part)])) continue;
+    const std::vector<BoardStep>& steps = handler_of(trace, board, attempt).steps;
+    if (!asks_nobody(handler_of(trace, board, attempt))) continue;
     const std::vector<EntryId> done = steps_done(trace, attempt);
     for (std::size_t at = 0; at < done.size(); ++at) {
       // With percentiles, the draw depends on the step's place in its handler.

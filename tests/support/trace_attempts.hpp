@@ -35,7 +35,8 @@ inline const Entry& entry_of(std::span<const Entry> trace, EntryId id) {
 }
 
 // Whether all that a part does it does by itself: it has no database and calls nobody.
-bool asks_nobody(const Part& part);
+bool asks_nobody(const BoardHandler& handler);
+const BoardHandler& handler_of(std::span<const Entry> trace, const Board& board, const TraceAttempt& attempt);
 
 // Of an attempt at a part that asks nobody: for each step of the handler that it has done, in order, the
 // entry that says so.

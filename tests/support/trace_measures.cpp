@@ -97,8 +97,9 @@ void sum_up_attempts(std::span<const Entry> trace, const Board& board, const Tra
   Duration wasted{};
   for (const TraceAttempt& attempt : attempts_of(trace)) {
     wasted += wasted_by(trace, attempt, story.jobs[index(attempt.job)]);
-    const Part& part = board.parts[index(attempt.part)];
-    if (!board.params<ConsumerParams>(attempt.part).is_provider || !asks_nobody(part)) continue;
+    if (!board.params<ConsumerParams>(attempt.part).is_provider ||
+        !asks_nobody(handler_of(trace, board, attempt)))
+      continue;
     calls += static_cast<std::int64_t>(effects_begun(trace, board, attempt));
   }
   for (const Entry& entry : trace) {
@@ -116,7 +117,7 @@ const std::vector<Effect>& effects_due(const Board& board, std::size_t job) {
     return part.role == Role::publisher && job >= index(part.first_job) &&
            job < index(part.first_job) + part.jobs;
   });
-  return board.effects_of(*users);
+  return board.effects_of_source(*users);
 }
 
 QueueId first_queue_of(const Board& board, std::size_t job) {
@@ -129,9 +130,8 @@ QueueId first_queue_of(const Board& board, std::size_t job) {
 }
 
 bool charges_anybody(const Board& board) {
-  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
-    return std::any_of(part.effects.begin(), part.effects.end(),
-                       [](const Effect& each) { return each.name == "charge"; });
+  return std::ranges::any_of(board.groups, [](const JobGroup& group) {
+    return std::ranges::any_of(group.effects, [](const Effect& each) { return each.name == "charge"; });
   });
 }
 
@@ -144,10 +144,12 @@ struct Missing {
 
 Missing missing_of(const Board& board, const JobStory& job, std::size_t at) {
   Missing missing;
-  const auto judge = [&](QueueId queue) {
-    bool held = job.is_held(queue), is_set_aside = job.is_set_aside(queue);
+  const auto judge = [&](const SubscriberSet& appliers) {
+    bool held = false, is_set_aside = false;
     // A provider's event can still come while the job waits for its charge.
-    for (const QueueId above : board.queues[index(queue)].fed_by) {
+    for (const Subscriber& each : board.subscribers) {
+      if ((each.reaches & appliers).none()) continue;
+      const QueueId above = each.queues.front();
       held = held || job.is_held(above);
       is_set_aside = is_set_aside || job.is_set_aside(above);
     }
@@ -157,9 +159,9 @@ Missing missing_of(const Board& board, const JobStory& job, std::size_t at) {
   };
   const std::vector<Effect>& due = effects_due(board, at);
   for (std::size_t effect = 0; effect < due.size(); ++effect) {
-    if (job.effects.count(static_cast<std::uint8_t>(effect)) == 0) judge(due[effect].queue);
+    if (job.effects.count(static_cast<std::uint8_t>(effect)) == 0) judge(due[effect].appliers);
   }
-  if (due.empty()) judge(first_queue_of(board, at));
+  if (due.empty()) judge(SubscriberSet().set(index(first_queue_of(board, at))));
   return missing;
 }
 
@@ -234,16 +236,17 @@ std::map<std::pair<std::size_t, std::uint8_t>, std::size_t> final_values(std::sp
                                                                          const Board& board) {
   std::map<std::pair<std::size_t, std::uint8_t>, std::size_t>
       values;  // by the entity's first job, and effect
-  std::map<DeliveryKey, PartId> consumers;
+  std::map<DeliveryKey, const BoardHandler*> handlers;
   for (const Entry& entry : trace) {
-    if (entry.what == What::attempt_started) consumers[{entry.message, entry.delivery}] = entry.part;
+    if (entry.what == What::attempt_started)
+      handlers[{entry.message, entry.delivery}] = board.handler_at(entry);
     if (entry.what != What::applied && entry.what != What::unchanged && entry.what != What::rewritten)
       continue;
     const Part& users = board.users_of(entry.job);
     if (users.entities == 0) continue;
     const std::size_t job = index(entry.job), first = index(users.first_job);
     bool conditional = false, blind = false;
-    for (const BoardStep& step : board.parts[index(consumers.at({entry.message, entry.delivery}))].steps) {
+    for (const BoardStep& step : handlers.at({entry.message, entry.delivery})->steps) {
       if (step.sets && step.effect == entry.detail) (step.only_if_newer ? conditional : blind) = true;
     }
     if (!conditional && !blind) continue;
@@ -310,15 +313,14 @@ bool is_hidden(const MeasureKind& measure, const Board& board, Ending ending) {
     return fault.question == Question::pausing || fault.kind->name == "freeze";
   };
   // Nor does one say whether a crash came before the reply to a claim in memory, at the same instant.
-  const auto charges_after_claim = [](const Part& part) {
-    const auto claim = std::find_if(part.steps.begin(), part.steps.end(),
-                                    [](const BoardStep& step) { return step.role == StepRole::custom; });
-    return std::any_of(claim, part.steps.end(), [](const BoardStep& step) { return step.charges; });
+  const auto charges_after_claim = [](const BoardHandler& handler) {
+    const auto claim = std::ranges::find_if(
+        handler.steps, [](const BoardStep& step) { return step.role == StepRole::custom; });
+    return std::any_of(claim, handler.steps.end(), [](const BoardStep& step) { return step.charges; });
   };
   if (measure.name == "provider_calls") {
     return std::any_of(board.faults.begin(), board.faults.end(), pauses) ||
-           (!board.faults.empty() &&
-            std::any_of(board.parts.begin(), board.parts.end(), charges_after_claim));
+           (!board.faults.empty() && std::ranges::any_of(board.handlers, charges_after_claim));
   }
   constexpr std::string_view kHidden[] = {"lost_writes", "partially_applied", "completion_time",
                                           "drain_time"};

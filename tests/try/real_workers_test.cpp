@@ -99,4 +99,8 @@ TEST_CASE("a board with a step that the built-in worker lacks is left out") {
   REQUIRE(read);
   CHECK(own_worker_of(read->variants.front().board, "/nowhere", {}).why_not ==
         "the handler has the step claim");
+  const auto services = ackboard::read_scenario(text_of("tests/data/services/retry-topics.json"), {});
+  REQUIRE(services);
+  CHECK(own_worker_of(services->variants.front().board, "/nowhere", {})
+            .why_not.starts_with("the board has topics"));
 }

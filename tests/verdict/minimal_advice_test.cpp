@@ -133,7 +133,7 @@ TEST_CASE("a repair shrinks no machine without need, and warns of a call in a tr
       repair_variant(board_in("tests/data/pull-request/payouts.json"), 1, {}, false, {});
   REQUIRE_FALSE(report.repairs.empty());
   for (const Repair& repair : report.repairs) {
-    const std::vector<BoardStep>& steps = repair.design.variant.board.parts[2].steps;
+    const std::vector<BoardStep>& steps = repair.design.variant.board.handlers.front().steps;
     const auto place_of = [&steps](StepRole role) {
       return std::find_if(steps.begin(), steps.end(),
                           [role](const BoardStep& each) { return each.role == role; });

@@ -39,12 +39,12 @@ class Mutator {
     for (const Part& part : board_.parts) {
       if (&board_.parts[part.first_replica] != &part) continue;
       if (part.role == Role::scheduler) mutate_scheduler(part);
-      if (part.role != Role::consumer) continue;
-      const auto& params = std::any_cast<const ConsumerParams&>(part.params);
-      mutate_steps(part, "handler", written_steps(part, params.handler));
-      if (!part.compensates()) continue;
-      mutate_steps(part, "on_giving_up", written_steps(part, params.on_giving_up));
-      add(part, "delete on_giving_up", "on_giving_up", nullptr);
+      for (const BoardHandler& handler : board_.handlers_of(part)) {
+        mutate_steps(handler, "handler", written_steps(part, handler.stated->handler));
+        if (!handler.compensates()) continue;
+        mutate_steps(handler, "on_giving_up", written_steps(part, handler.stated->on_giving_up));
+        add(handler, "delete on_giving_up", "on_giving_up", nullptr);
+      }
     }
     return std::move(mutants_);
   }
@@ -57,11 +57,20 @@ class Mutator {
     mutants_.push_back({part.drafted + ": " + change, file.dump()});
   }
 
-  void mutate_steps(const Part& part, const std::string& list, const Json& steps) {
+  void add(const BoardHandler& handler, const std::string& change, const std::string& list,
+           const Json& steps) {
+    const Part& part = board_.part_of(handler);
+    if (handler.name().empty()) return add(part, change, list, steps);
+    Json handlers;
+    (handler.stated->is_object ? handlers[handler.name()][list] : handlers[handler.name()]) = steps;
+    add(part, handler.name() + ": " + change, "handlers", handlers);
+  }
+
+  void mutate_steps(const BoardHandler& handler, const std::string& list, const Json& steps) {
     const auto add_edited = [&](const std::string& change, const auto& edit) {
       Json edited = steps;
       edit(edited);
-      if (!edited.empty()) add(part, change, list, edited);
+      if (!edited.empty()) add(handler, change, list, edited);
     };
     for (std::size_t at = 0, begin = 0; at < steps.size(); ++at) {
       const std::string label = label_of_step(steps[at]);

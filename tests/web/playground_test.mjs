@@ -160,6 +160,16 @@ test('completion offers the producers that have entities, and the conditions', (
   await page.getByRole('option', {name: 'newer'}).waitFor();
 }));
 
+test('completion offers a published topic as a handler, and a part in a list of a link', () => playground(fragment('{'), {}, async page => {
+  await outcome(page);
+  await replaceText(page, '{"board": {"web": {"kind": "producer", "topic": "place"}, "orders": {"kind": "worker", "handlers": {');
+  await page.keyboard.type('"pl');
+  await page.getByRole('option', {name: 'place'}).waitFor();
+  await replaceText(page, '{"board": {"bus": {}, "orders": {}}, "links": [{"to": ["bus", ');
+  await page.keyboard.type('"or');
+  await page.getByRole('option', {name: 'orders'}).waitFor();
+}));
+
 test('the keyboard reaches Fix and Apply, and undoes the fix', () => playground(fragment(design()), {}, async page => {
   await outcome(page);
   for (let tabs = 0; await page.locator('#fix:focus').count() === 0; ++tabs) {

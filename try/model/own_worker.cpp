@@ -20,37 +20,35 @@ std::span<const EmbeddedFile> own_worker_files();  // try/model/steps_worker.py 
 namespace trial {
 namespace {
 
-const Part& broker_of(const Board& board, const Part& worker) {
-  return board.parts[index(board.links[index(worker.links.front())].server)];
-}
-
-Json step_json(const BoardStep& step, const Part& broker) {
+Json step_json(const BoardStep& step, const std::vector<ackboard::Effect>& effects) {
   Json json = {{"step", step.kind->name}};
   if (has_key(step.role)) json["key"] = key_names()[static_cast<std::size_t>(step.key)];
   if (step.role == StepRole::calls) json["requests"] = step.requests;
   if (step.sets) json["sets"] = true;
-  if (has_effect(step.role)) json["name"] = broker.effects[step.effect].name;
+  if (has_effect(step.role)) json["name"] = effects[step.effect].name;
   return json;
 }
 
 // Records that no other worker sees, and that no lock keeps another copy from: no database is like that.
-bool has_notes_in_transactions(const Part& part) {
-  const bool has_own = std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
+bool has_notes_in_transactions(const BoardHandler& handler) {
+  const bool has_own = std::any_of(handler.steps.begin(), handler.steps.end(), [](const BoardStep& step) {
     return step.role == StepRole::records && step.link == kNoLink && step.is_inside;
   });
-  return has_own && std::any_of(part.steps.begin(), part.steps.end(),
+  return has_own && std::any_of(handler.steps.begin(), handler.steps.end(),
                                 [](const BoardStep& step) { return step.role == StepRole::calls; });
 }
 
 // Fails if the board has something that RabbitMQ and Ackboard's own worker cannot do.
 std::expected<void, std::string> check_own_worker(const Board& board, const Part& part) {
-  const ackboard::Link& link = board.links[index(part.links.front())];
+  if (part.role != Role::consumer) return std::unexpected("the component reads no queue");
+  const BoardHandler& handler = board.handlers_of(part).front();
+  const ackboard::Link& link = board.input_of(handler);
   const auto& consumer = std::any_cast<const ConsumerParams&>(part.params);
   if (link.loses_one_alone) return std::unexpected("the broker redelivers when a lease expires");
   if (link.has_positions) return std::unexpected("the broker tracks offsets instead of acknowledgments");
-  if (board.has_rows || board.has_undos || part.compensates() || !board.schedulers.empty())
+  if (board.has_rows || board.has_undos || handler.compensates() || !board.schedulers.empty())
     return std::unexpected("the board has conditions, totals, compensation or a scheduler");
-  if (std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
+  if (std::any_of(handler.steps.begin(), handler.steps.end(), [](const BoardStep& step) {
         return step.role == StepRole::fetches || step.key == KeyOf::entity ||
                (step.role == StepRole::calls && step.sets);
       }))
@@ -62,13 +60,13 @@ std::expected<void, std::string> check_own_worker(const Board& board, const Part
     return std::unexpected("the worker acknowledges in batches");
   if (consumer.on_connection_loss == OnConnectionLoss::finish)
     return std::unexpected("the worker continues after it loses its connection");
-  if (has_notes_in_transactions(part))
+  if (has_notes_in_transactions(handler))
     return std::unexpected("the worker keeps its deduplication records outside a database");
-  if (std::none_of(part.steps.begin(), part.steps.end(),
+  if (std::none_of(handler.steps.begin(), handler.steps.end(),
                    [](const BoardStep& step) { return has_effect(step.role); }))
     return std::unexpected("the handler has no effect");
   const std::string_view program = own_worker_files().front().text;
-  for (const BoardStep& step : part.steps) {
+  for (const BoardStep& step : handler.steps) {
     const std::string name(step.kind->name);
     if (program.find("def " + name + "(self, step)") == program.npos)
       return std::unexpected("the handler has the step " + name);
@@ -119,13 +117,16 @@ OwnWorker own_worker_of(const Board& board, const std::string& folder, const Tri
   });
   own.why_not = part == board.parts.end() ? "several components run a handler"
                                           : check_own_worker(board, *part).error_or("");
+  if (board.has_services)
+    own.why_not = "the board has topics, cases, delays, requests, a cycle or a worker on several queues";
   if (!own.why_not.empty()) return own;
   const std::string program = folder + "/worker.py", rows = folder + "/rows.db";
   std::ofstream(program) << own_worker_files().front().text;
   Json steps = Json::array();
   std::set<std::uint8_t> effects;  // that are rows
-  for (const BoardStep& step : part->steps) {
-    steps.push_back(step_json(step, broker_of(board, *part)));
+  const BoardHandler& handler = board.handlers_of(*part).front();
+  for (const BoardStep& step : handler.steps) {
+    steps.push_back(step_json(step, board.effects_of(handler)));
     if (step.role == StepRole::applies) effects.insert(step.effect);
   }
   own.steps = steps.dump();

@@ -36,11 +36,12 @@ class FaultWriter {
   FaultWriter(const Board& board, PartId worker, bool charges) {
     const Part& part = board.parts[index(worker)];
     name_ = part.drafted;
-    link_ = name_of(board, part.links.front());
-    settles_at_once_ = board.links[index(part.links.front())].settles_at_once;
+    const BoardHandler& handler = board.handlers_of(part).front();
+    link_ = name_of(board, handler.inputs.front());
+    settles_at_once_ = board.input_of(handler).settles_at_once;
     std::map<std::string, std::uint32_t> by_name, by_link;
     bool has_worked = false, records = false;
-    for (const BoardStep& step : part.steps) {
+    for (const BoardStep& step : handler.steps) {
       SteppedOn on;
       on.step = std::string(step.kind->name);
       on.nth = ++by_name[on.step];
@@ -175,12 +176,11 @@ Json with_traffic(const Json& scenario, const std::string& worker, std::uint32_t
 // Which effects of the board the trial counted on the guest: what it called for, what it wrote, or both.
 std::vector<bool> counted_effects(const Board& board, const Part& worker, const TrialAnswer& answer) {
   std::vector<bool> counted;
-  const PartId own = board.links[index(worker.links.front())].server;
-  for (const Part& part : board.parts) {
-    for (std::size_t effect = 0; effect < part.effects.size() && part.role == Role::broker; ++effect) {
+  const BoardHandler& handler = board.handlers_of(worker).front();
+  for (std::size_t group = 0; group < board.groups.size(); ++group) {
+    for (std::size_t effect = 0; effect < board.groups[group].effects.size(); ++effect) {
       const bool is_counted =
-          &part == &board.parts[index(own)] &&
-          std::any_of(worker.steps.begin(), worker.steps.end(), [&](const BoardStep& step) {
+          group == index(handler.group) && std::ranges::any_of(handler.steps, [&](const BoardStep& step) {
             if (!has_effect(step.role) || step.effect != effect) return false;
             const bool is_call = step.role == StepRole::calls || (step.charges && answer.counts_charges);
             return is_call ? answer.counts_charges : answer.counts_rows;
@@ -245,7 +245,8 @@ bool does_each_job_once(const BoardUnderTrial& under, const TrialAnswer& answer)
   const Board& board = plain->variants.front().board;
   const auto worker = std::find_if(board.parts.begin(), board.parts.end(),
                                    [&](const Part& part) { return part.drafted == under.part; });
-  return worker != board.parts.end() && outcome_of(board, *worker, answer) == Outcome::holds;
+  return worker != board.parts.end() && worker->role == Role::consumer &&
+         outcome_of(board, *worker, answer) == Outcome::holds;
 }
 
 std::vector<std::optional<Outcome>> simulate_faults(const BoardUnderTrial& under, const TrialAnswer& answer) {
@@ -264,6 +265,7 @@ std::vector<std::optional<Outcome>> simulate_faults(const BoardUnderTrial& under
   const auto worker = std::find_if(board.parts.begin(), board.parts.end(),
                                    [&](const Part& part) { return part.drafted == name; });
   if (worker == board.parts.end() || worker->role != Role::consumer) return outcomes;
+  if (board.has_services) return outcomes;  // a trial's faults name no topic and no handler
   const FaultWriter writer(board, PartId{static_cast<std::uint16_t>(worker - board.parts.begin())},
                            answer.counts_charges);
   std::vector<std::size_t> rows;  // of each variant

@@ -7,12 +7,15 @@
 #include <system_error>
 
 #include "io/json/stored_values.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/older_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
+#include "verdict/baseline/harmed_effects.hpp"
 #include "verdict/baseline/old_values.hpp"
 #include "verdict/baseline/search_changes.hpp"
+#include "verdict/baseline/traffic.hpp"
 #include "verdict/baseline/weakening.hpp"
 #include "verdict/run/run_words.hpp"
 
@@ -185,7 +188,20 @@ class Comparing {
       lose(variant + " is now expected to fail, and is no longer searched");
   }
 
-  void add_missed(const Json& old, const Subject& variant, Check& check) {
+  // If an effect is worse, the check gets the counterexample of that effect.
+  void add_effects(const Json& old, Subject& variant, Check& check) {
+    const EffectChanges changes = changes_of_effects(old, variant, *check.measure);
+    variant.gone.insert(variant.gone.end(), changes.gone.begin(), changes.gone.end());
+    if (changes.worse.empty()) return;
+    if (const BrokenGoal* const found = changes.counterexample) {
+      check.faults = found->faults;
+      check.cause = joined(found->causes, " ");
+      check.explanation = found->explanation;
+    }
+    regress(check, listed(changes.worse));
+  }
+
+  void add_missed(const Json& old, Subject& variant, Check& check) {
     const MeasureKind& measure = *check.measure;
     const Json* before = find_by(member_of(old, "goals"), "measure", report_name(measure));
     const std::vector<GoalResult>& goals = variant.goals;
@@ -207,6 +223,8 @@ class Comparing {
                is_worse(result.goal, amount_of_json(measure.unit, old_value), result.value) &&
                measure_text(measure, result.value) != value_words(measure, old_value)) {
       regress(check, "worse than the baseline's " + value_words(measure, old_value));
+    } else {
+      add_effects(old, variant, check);
     }
   }
 
@@ -229,6 +247,14 @@ class Comparing {
 };
 
 }  // namespace
+
+void add_baseline_json(Json& json, const Subject& variant) {
+  add_traffic_json(json, variant.variant->board);
+  Json harms = harmed_effects_json(variant);
+  if (harms.is_null()) return;
+  json["harmed_effects"] = std::move(harms);
+  if (variant.search != nullptr) json["faults_for_effects"] = variant.search->faults_for_effects;
+}
 
 std::vector<std::string> variants_known_to_fail(const Baseline& baseline, FileFindings file) {
   const Json& files = baseline.report["files"];

@@ -13,6 +13,7 @@
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "io/values/value_text.hpp"
+#include "verdict/baseline/traffic.hpp"
 
 namespace ackboard {
 namespace {
@@ -172,6 +173,14 @@ void compare_assumptions(const Json& before, const Variant& now, Differences& di
   }
 }
 
+// Seeds make a difference only to a run that draws random numbers.
+void compare_seeds(const Json& before, const VariantResult& now, Differences& differences) {
+  const Json& seeds = member_of(member_of(before, "seeds"), "count");
+  if (seeds.is_number() && seeds > now.seeds && before.contains("draws"))
+    differences.regressions.push_back("the run was weakened from --seeds " + json_line(seeds) + " to " +
+                                      std::to_string(now.seeds));
+}
+
 std::vector<std::string> dropped_kinds(const Json& before, std::span<const FaultKind* const> now) {
   std::vector<std::string> dropped;
   for (const Json& name : before) {
@@ -190,6 +199,8 @@ Differences differences_in_demands(const Json& before, const Subject& variant) {
   compare_faults(member_of(before, "faults"), variant.variant->board, differences);
   compare_outcomes(member_of(before, "outcomes"), variant.variant->board, differences);
   compare_assumptions(before, *variant.variant, differences);
+  compare_traffic(before, variant.variant->board, differences);
+  if (variant.run != nullptr) compare_seeds(before, *variant.run, differences);
   return differences;
 }
 

@@ -13,8 +13,8 @@ struct Differences {
   std::vector<std::string> regressions, changes;
 };
 
-// Goals that were removed or weakened, faults that were removed, and assumptions that were lowered. `before`
-// is the variant's element in the baseline.
+// Goals that were removed or weakened, faults that were removed, assumptions that were lowered, less traffic,
+// fewer seeds, and cases with another end. `before` is the variant's element in the baseline.
 Differences differences_in_demands(const Json& before, const Subject& variant);
 
 // Fewer faults in one run, or fewer kinds. `before` is the member "search" of a file in the baseline.

@@ -4,6 +4,8 @@
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
+#include "io/document/node_edit.hpp"
+#include "io/edit/text_edit.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
@@ -17,24 +19,43 @@
 namespace ackboard {
 namespace {
 
-std::vector<FixSetting> settings_of(const Repair& repair) {
+// --set cannot reach into a list, so a member of `handlers` that has become an object is set as a whole.
+FixSetting setting_of_list(const Variant& original, const Variant& fixed, const HandlerPlace& place) {
+  const BoardHandler &before = *find_handler(original.board, place),
+                     &after = *find_handler(fixed.board, place);
+  if (before.stated->is_object != after.stated->is_object) {
+    const Node& handlers = node_at(node_at(node_at(fixed.document, "board"), place.worker), "handlers");
+    return {original.board.path_of(before), one_line_text(node_at(handlers, place.name))};
+  }
+  const ParamSpec& spec =
+      *find_param(fixed.board.part_of(after), place.is_giving_up ? "on_giving_up" : "handler");
+  return {fixed.board.path_of(after, place.is_giving_up),
+          value_text(spec, after.stated->list(place.is_giving_up))};
+}
+
+std::vector<FixSetting> settings_of(const Variant& original, const Repair& repair) {
   const Variant& fixed = repair.design.variant;
   std::vector<FixSetting> settings;
-  const auto add = [&settings](const std::string& part, const std::string& name, const std::string& value) {
-    const std::string path = "board." + part + "." + name;
+  const auto add = [&settings](const FixSetting& setting) {
+    const auto& [path, value] = setting;
     std::erase_if(settings, [&path](const FixSetting& each) { return each.path == path; });
     settings.push_back({path, std::string(trimmed(value.substr(0, value.find('\n'))))});
   };
   for (const Remedy& change : repair.changes) {
-    const Part& part = fixed.board.parts[index(fixed.board.find_part(change.part).value_or(PartId{}))];
-    if (change.change_handler) {
-      const ParamSpec& spec = *find_param(part, change.list);
-      add(change.part, change.list, value_text(spec, spec.get(part.params)));
-    }
+    for (const HandlerPlace& place : change.lists) add(setting_of_list(original, fixed, place));
     for (const ParamSetting& setting : change.settings) {
       const Node& value = *fixed.document.find("board")->find(change.part)->find(setting.name);
-      add(change.part, setting.name, document_text(value));
+      add({"board." + change.part + "." + setting.name, document_text(value)});
     }
+  }
+  // An edit may have spelled out the presets of other handlers; see write_steps().
+  for (const BoardHandler& handler : original.board.handlers) {
+    const HandlerPlace place = place_of(original.board, handler);
+    if (place.name.empty() ||
+        is_same_value(written_steps(original.document, place), written_steps(fixed.document, place)))
+      continue;
+    const FixSetting setting = setting_of_list(original, fixed, place);
+    if (!std::ranges::contains(settings, setting.path, &FixSetting::path)) add(setting);
   }
   return settings;
 }
@@ -72,7 +93,7 @@ std::string goal_labels(const std::vector<const MeasureKind*>& measures) {
 }
 
 FixAdvice advice_of(const Variant& original, const Repair& repair, std::string evidence) {
-  FixAdvice fix{{}, settings_of(repair), std::move(evidence)};
+  FixAdvice fix{{}, settings_of(original, repair), std::move(evidence)};
   for (const Remedy& change : repair.changes) add_once(fix.advice, change.reason);
   if (repair.added_cost > 0) {
     const std::int64_t before = original.board.monthly_cost_micro_usd();

@@ -5,25 +5,58 @@
 namespace ackboard {
 namespace {
 
-const std::vector<BoardStep>& steps_at_queue(const Board& board, std::uint8_t queue) {
+const std::vector<BoardStep>& steps_at_point(const Board& board, const FaultPoint& point) {
   static const std::vector<BoardStep> kNoSteps;
-  if (queue >= board.queues.size() || board.queues[queue].consumers.empty()) return kNoSteps;
-  return board.parts[index(board.links[index(board.queues[queue].consumers.front())].client)].steps;
+  const QueueId queue{point.queue};
+  if (!std::ranges::contains(board.routes[index(point.route)].takers, queue, &Route::Taker::queue))
+    return kNoSteps;
+  return board.handler_of(queue, point.route).steps;
 }
 
-// Finds the point's place and step on a changed board. Returns false if one of them is gone.
+// These identify a row on every board that has it. A producer shares its name with the sender of its
+// requests, and the queues of a connection share the name of its link.
+auto identity_on(const Board& /*board*/, const Part& part) {
+  return std::tuple(std::string_view(part.name), part.sends_requests());
+}
+auto identity_on(const Board& board, const Route& route) {
+  return std::tuple(identity_on(board, board.parts[index(route.broker)]), std::string_view(route.topic));
+}
+auto identity_on(const Board& board, const BrokerQueue& queue) {
+  return std::tuple(identity_on(board, board.parts[index(queue.broker)]), std::string_view(queue.name),
+                    std::string_view(queue.topic));
+}
+auto identity_on(const Board& board, const Link& link) {
+  return std::tuple(std::string_view(link.name), link.talk,
+                    link.talk == Talk::consuming
+                        ? std::optional(identity_on(board, board.queues[index(link.queue)]))
+                        : std::nullopt);
+}
+
+// Changes `number` from that of a row on one board to that of the same row on the other. False if it is gone.
+template <class Row, class Number>
+bool renumber(Number& number, std::vector<Row> Board::*rows, const Board& from, const Board& to) {
+  const auto found =
+      std::ranges::find(to.*rows, identity_on(from, (from.*rows)[static_cast<std::size_t>(number)]),
+                        [&to](const Row& row) { return identity_on(to, row); });
+  number = static_cast<Number>(found - (to.*rows).begin());
+  return found != (to.*rows).end();
+}
+
+// Finds the point's place, message and step on a changed board. Returns false if one of them is gone.
 bool carry_over(FaultPoint& point, const Board& from, const Board& to) {
   const bool is_at_link =
       point.question == Question::moment ? kind_of(from, point).is_of_link : is_of_link(point.question);
-  const auto link = is_at_link ? to.find_link(from.links[point.place].name) : std::nullopt;
-  const auto part = is_at_link ? std::nullopt : to.find_part(from.parts[point.place].name);
-  if (!link && !part) return false;
-  point.place = static_cast<std::uint16_t>(link ? index(*link) : index(*part));
+  const std::vector<BoardStep>& before = steps_at_point(from, point);
+  if (!(is_at_link ? renumber(point.place, &Board::links, from, to)
+                   : renumber(point.place, &Board::parts, from, to)) ||
+      (point.job != kNoJob && !renumber(point.route, &Board::routes, from, to)) ||
+      (point.has_delivery() && !renumber(point.queue, &Board::queues, from, to)))
+    return false;
+
   const bool is_at_step = point.request > 0 || point.question == Question::step_boundary ||
                           point.question == Question::pausing || point.question == Question::working ||
                           point.question == Question::answering;
-  const std::vector<BoardStep>&before = steps_at_queue(from, point.queue),
-        &after = steps_at_queue(to, point.queue);
+  const std::vector<BoardStep>& after = steps_at_point(to, point);
   if (!is_at_step || point.step >= before.size()) return true;
   const StepKind* kind = before[point.step].kind;
   auto earlier = std::count_if(before.begin(), before.begin() + point.step,

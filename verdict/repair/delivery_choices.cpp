@@ -63,13 +63,13 @@ void relax_goals(Node& goals, bool is_complete, const Board& board, const std::v
 UncertainCalls uncertain_calls(const Variant& searched, const SearchOptions& options) {
   const Board& board = searched.board;
   UncertainCalls calls;
-  for (const Part& part : board.parts) {
-    for (const BoardStep& step : part.steps) {
+  for (const BoardHandler& handler : board.handlers) {
+    for (const BoardStep& step : handler.steps) {
       if (step.role != StepRole::calls || step.sets) continue;  // a call that sets can simply be repeated
       const Part& called = board.parts[index(board.links[index(step.link)].server)];
       const bool has_keys = param_text(called, "idempotency_keys") == "true";
       if (has_keys && param_text(called, "remembers_errors") != "true") continue;
-      const std::string& effect = board.effects_of(part)[step.effect].name;
+      const std::string& effect = board.effects_of(handler)[step.effect].name;
       push_once(calls.effects, effect);
       push_once(calls.obstacles, say(has_keys ? kReplaysErrors : kHasNoKeys, {in_quotes(called.drafted)}));
       const FaultKind* fault = find_fault_kind(has_keys ? "fail" : "crash");
@@ -84,11 +84,11 @@ UncertainCalls uncertain_calls(const Variant& searched, const SearchOptions& opt
 std::vector<std::string> effects_at(const Board& board, const std::vector<Remedy>& changes) {
   std::vector<std::string> effects;
   for (const Remedy& change : changes) {
-    for (const Part& part : board.parts) {
-      for (const BoardStep& step : part.steps) {
+    for (const BoardHandler& handler : board.handlers) {
+      for (const BoardStep& step : handler.steps) {
         if (step.role == StepRole::calls &&
             board.parts[index(board.links[index(step.link)].server)].drafted == change.part)
-          push_once(effects, board.effects_of(part)[step.effect].name);
+          push_once(effects, board.effects_of(handler)[step.effect].name);
       }
     }
   }

@@ -32,6 +32,32 @@ bool is_newly_rejected(const Variant& before, const Variant& after) {
   return false;
 }
 
+bool have_common_effect(const JobGroup& one_group, const EffectSet& one, const JobGroup& other_group,
+                        const EffectSet& other) {
+  for (std::size_t at = 0; at < one_group.effects.size(); ++at) {
+    for (std::size_t same = 0; one[at] && same < other_group.effects.size(); ++same) {
+      if (other[same] && one_group.effects[at].is_same(other_group.effects[same])) return true;
+    }
+  }
+  return false;
+}
+
+// The handlers themselves say how each case should end, so an edit could redefine a wrong end as the right
+// one.
+bool redefines_a_case(const Board& before, const Board& after) {
+  if (before.cases.empty()) return false;
+  if (before.groups.size() != after.groups.size()) return true;
+  for (std::size_t group = 0; group < before.groups.size(); ++group) {
+    const JobGroup &old = before.groups[group], &now = after.groups[group];
+    const auto agree = [&](const EndRules& one, const EndRules& other) {
+      return !have_common_effect(old, one.end, now, other.spared) &&
+             !have_common_effect(old, one.spared, now, other.end);
+    };
+    if (!std::ranges::equal(old.end_rules, now.end_rules, agree)) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 std::vector<Goal> goals_of_pass(const Variant& variant) {
@@ -106,7 +132,8 @@ std::optional<TriedDesign> DesignRuns::read(const Node& document, const std::vec
       }
     }
     variant.board = std::move(result->variants.front().board);
-    if (is_newly_rejected(original_, variant)) return std::nullopt;
+    if (is_newly_rejected(original_, variant) || redefines_a_case(original_.board, variant.board))
+      return std::nullopt;
     const std::vector<std::string_view> before = effect_names(original_.board),
                                         after = effect_names(variant.board);
     if (!std::is_permutation(before.begin(), before.end(), after.begin(), after.end())) return std::nullopt;

@@ -19,7 +19,7 @@ namespace {
 
 // Returns whether every job is applied once after that fault.
 bool recovers_from(Simulation& run, std::uint64_t seed, const Injection& fault) {
-  run.reach() = {.parts = std::vector<Reach::OfPart>(run.board().parts.size())};
+  run.reach() = Reach::of(run.board());
   run.reset({.seed = seed, .event_limit = 100 * usual_run_length(run.board())});
   run.inject({&fault, 1});
   run.step(UINT64_MAX);
@@ -62,17 +62,13 @@ std::vector<Injection> faults_that_scans_recover(const Board& board, const Searc
     return !recovers_from(run, options.seed, fault) ||
            (index(fault.point.job) < board.jobs && has_revived(run, fault.point.job)) ||
            std::none_of(run.reach().parts.begin(), run.reach().parts.end(),
-                        [](const Reach::OfPart& part) { return part.has_selected; });
+                        [](const Reach::OfScheduler& part) { return part.has_selected; });
   });
   return faults;
 }
 
 std::ptrdiff_t undo_steps_of(const Board& board) {
-  std::ptrdiff_t count = 0;
-  for (const Part& part : board.parts)
-    count += std::count_if(part.steps.begin(), part.steps.end(),
-                           [](const BoardStep& step) { return step.undoes; });
-  return count;
+  return std::ranges::count_if(board.all_steps(), &BoardStep::undoes);
 }
 
 // Whether the job that the faults hit first succeeds, and is then undone.
@@ -158,7 +154,7 @@ bool HonestyCheck::skips_work(const TriedDesign& design, const Reach& reached) {
 // A recovery that the assumed faults no longer reach has to pass under the longer faults that do.
 bool HonestyCheck::hides_recovery(const Variant& variant, ReachLog& reached) {
   if (!original_reach_) {
-    ReachLog log(runs_.original().board.parts.size());
+    ReachLog log(runs_.original().board);
     runs_.force_recoveries(
         *runs_.in_scope(runs_.original_design(), runs_.smallest_scope(runs_.original_design())), log, false);
     original_reach_ = log.sum();
@@ -168,8 +164,7 @@ bool HonestyCheck::hides_recovery(const Variant& variant, ReachLog& reached) {
       recovery_out_of_reach(runs_.original().board, before, variant.board, reached.sum());
   if (hidden.empty()) {
     const bool outlasts_search = reached.sum().hit_work_limit && !before.hit_work_limit &&
-                                 std::any_of(variant.board.parts.begin(), variant.board.parts.end(),
-                                             [](const Part& part) { return part.compensates(); });
+                                 std::ranges::any_of(variant.board.handlers, &BoardHandler::compensates);
     if (outlasts_search)
       add_once(rejections_, "the search no longer reaches the last attempt of a step that keeps failing");
     return outlasts_search;

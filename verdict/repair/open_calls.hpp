@@ -7,7 +7,7 @@
 
 namespace ackboard {
 
-// A sentence for each worker that has more calls inside a transaction than before. Empty if there is none.
+// A sentence for each handler that has more calls inside a transaction than before. Empty if there is none.
 std::string open_call_caution(const Board& before, const Board& after);
 
 }  // namespace ackboard

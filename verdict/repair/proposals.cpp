@@ -5,7 +5,6 @@
 #include <variant>
 
 #include "explain/product_terms.hpp"
-#include "explain/story/webhook.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/values/value_text.hpp"
@@ -18,21 +17,48 @@ namespace {
 struct Declaration {
   Role role;
   void (*propose)(Proposals&);
+  bool is_for_each_handler = false;
 };
 
+constexpr Declaration of_handlers(void (*propose)(Proposals&)) { return {Role::consumer, propose, true}; }
+
 constexpr Declaration kDeclarations[] = {
-    {Role::called, propose_for_called_part},    {Role::consumer, propose_for_full_batch},
-    {Role::broker, propose_for_idle_consumers}, {Role::consumer, propose_for_statuses},
-    {Role::consumer, propose_for_totals},       {Role::consumer, propose_for_undos},
-    {Role::consumer, propose_missing_undos},    {Role::consumer, propose_conditions},
-    {Role::consumer, propose_for_event_order},  {Role::consumer, propose_claim_replacement},
-    {Role::consumer, propose_for_handler},      {Role::consumer, propose_for_claim},
-    {Role::consumer, propose_for_entities},     {Role::store, propose_for_store},
-    {Role::consumer, propose_for_store},        {Role::publisher, propose_for_users},
-    {Role::consumer, propose_for_consumer},     {Role::broker, propose_for_broker},
-    {Role::consumer, propose_for_calls},        {Role::consumer, propose_new_parts},
-    {Role::relay, propose_for_relay},           {Role::scheduler, propose_for_scheduler},
+    {Role::called, propose_for_called_part},
+    of_handlers(propose_for_full_batch),
+    {Role::broker, propose_for_idle_consumers},
+    of_handlers(propose_for_statuses),
+    of_handlers(propose_for_totals),
+    of_handlers(propose_for_undos),
+    of_handlers(propose_missing_undos),
+    of_handlers(propose_conditions),
+    of_handlers(propose_for_event_order),
+    of_handlers(propose_claim_replacement),
+    of_handlers(propose_for_handler),
+    of_handlers(propose_for_claim),
+    of_handlers(propose_for_entities),
+    {Role::store, propose_for_store},
+    {Role::consumer, propose_for_store},
+    {Role::publisher, propose_for_users},
+    {Role::consumer, propose_for_consumer},
+    {Role::broker, propose_for_broker},
+    of_handlers(propose_for_calls),
+    of_handlers(propose_new_parts),
+    {Role::relay, propose_for_relay},
+    {Role::scheduler, propose_for_scheduler},
 };
+
+// Whether HTTP requests are all that comes over these links.
+bool are_webhooks(const Board& board, std::span<const LinkId> inputs) {
+  return !inputs.empty() && std::ranges::all_of(inputs, [&board](LinkId link) {
+    return board.parts[index(board.links[index(link)].server)].queue_kind->is_sender;
+  });
+}
+
+bool would_change(const Handler& handler, const std::function<void(Handler&)>& change) {
+  Handler changed = handler;
+  change(changed);
+  return changed != handler;
+}
 
 // Three values above or below the current one, within the parameter's bounds.
 std::vector<std::string> neighbouring_values(const ParamSpec& spec, const Value& now, bool is_higher) {
@@ -56,16 +82,38 @@ std::vector<std::string> neighbouring_values(const ParamSpec& spec, const Value&
 
 }  // namespace
 
-const Handler& Proposals::handler() const {
-  return std::any_cast<const ConsumerParams&>(part_.params).handler;
+Remedy& Proposals::add_at(const std::string& where, bool is_webhook, std::string topic, Symptoms helps,
+                          const char* reason, const std::string& value) {
+  const std::string advice = say_in(is_webhook ? webhook_terms() : terms_of(board_), reason, {value});
+  changes_.push_back({part_.drafted, std::move(topic), say("In {1}, {2}", {where, advice}), helps});
+  return changes_.back();
 }
 
 Remedy& Proposals::add(std::string_view topic, Symptoms helps, const char* reason, const std::string& value) {
-  const bool is_webhook = is_webhook_part(board_, PartId{part_.first_replica});
-  const std::string advice = say_in(is_webhook ? webhook_terms() : terms_of(board_), reason, {value});
-  changes_.push_back(
-      {part_.drafted, std::string(topic), say("In {1}, {2}", {in_quotes(part_.drafted), advice}), helps});
-  return changes_.back();
+  const bool is_webhook =
+      part_.role == Role::broker ? part_.queue_kind->is_sender : are_webhooks(board_, part_.input_links());
+  return add_at(in_quotes(part_.drafted), is_webhook, std::string(topic), helps, reason, value);
+}
+
+Remedy& Proposals::add_for_lists(std::vector<HandlerPlace> lists, std::string topic, Symptoms helps,
+                                 std::function<void(Handler&)> change, const char* reason,
+                                 const std::string& value) {
+  std::string where;
+  for (std::size_t at = 0; at < lists.size(); ++at) {
+    const std::string next = place_words(lists[at]);
+    if (at > 0 && at + 1 == lists.size()) {
+      where = say("{1} and {2}", {where, next});
+    } else {
+      where.append(at == 0 ? "" : ", ").append(next);
+    }
+  }
+  if (lists.front().is_giving_up) topic += " on giving up";
+  if (!handler_->name().empty()) topic += " in " + handler_->name();
+  Remedy& remedy =
+      add_at(where, are_webhooks(board_, handler_->inputs), std::move(topic), helps, reason, value);
+  remedy.change_handler = std::move(change);
+  remedy.lists = std::move(lists);
+  return remedy;
 }
 
 void Proposals::set(std::string_view param, const std::string& value, Symptoms helps, const char* reason) {
@@ -90,29 +138,39 @@ void Proposals::tune(std::span<const Tuning> tunings) {
 Remedy* Proposals::change_handler(std::string_view topic, Symptoms helps,
                                   std::function<void(Handler&)> change, const char* reason,
                                   const std::string& value) {
-  return change_list("handler", std::string(topic), helps, std::move(change), reason, value);
+  return change_list(false, std::string(topic), helps, std::move(change), reason, value);
 }
 
-const Handler& Proposals::steps_in(std::string_view list) const {
-  return list == "handler" ? handler() : std::any_cast<const ConsumerParams&>(part_.params).on_giving_up;
+Remedy& Proposals::add_with_steps(const std::vector<const BoardHandler*>& handlers, std::string_view topic,
+                                  Symptoms helps, std::function<void(Handler&)> change, const char* reason) {
+  std::vector<HandlerPlace> lists;
+  lists.reserve(handlers.size());
+  for (const BoardHandler* each : handlers) lists.push_back(place_of(board_, *each));
+  return add_for_lists(std::move(lists), std::string(topic), helps, std::move(change), reason, {});
 }
 
-Remedy* Proposals::change_list(std::string_view list, const std::string& topic, Symptoms helps,
+Remedy* Proposals::change_together(std::vector<const BoardHandler*> handlers, std::string_view topic,
+                                   Symptoms helps, std::function<void(Handler&)> change, const char* reason) {
+  std::erase_if(handlers,
+                [&change](const BoardHandler* each) { return !would_change(each->stated->handler, change); });
+  // Each of the handlers comes here, and only the first one offers the change.
+  if (handlers.empty() || handlers.front() != handler_) return nullptr;
+  return &add_with_steps(handlers, topic, helps, std::move(change), reason);
+}
+
+Remedy* Proposals::change_list(bool is_giving_up, const std::string& topic, Symptoms helps,
                                std::function<void(Handler&)> change, const char* reason,
                                const std::string& value) {
-  Handler changed = steps_in(list);
-  change(changed);
-  if (changed == steps_in(list)) return nullptr;
-  Remedy& remedy = add(list == "handler" ? topic : topic + " on giving up", helps, reason, value);
-  remedy.change_handler = std::move(change);
-  remedy.list = list;
-  return &remedy;
+  if (!would_change(steps_in(is_giving_up), change)) return nullptr;
+  return &add_for_lists({place_of(board_, *handler_, is_giving_up)}, topic, helps, std::move(change), reason,
+                        value);
 }
 
 void Proposals::change_each_list(const std::string& topic, Symptoms helps,
                                  const std::function<void(Handler&)>& change, const char* reason,
                                  const std::string& value) {
-  for (const std::string_view list : kStepLists) change_list(list, topic, helps, change, reason, value);
+  for (const bool is_giving_up : {false, true})
+    change_list(is_giving_up, topic, helps, change, reason, value);
 }
 
 std::string param_text(const Part& part, std::string_view param) {
@@ -133,8 +191,11 @@ std::vector<Remedy> candidate_changes(const Board& board) {
     for (std::size_t at = 0; at < board.parts.size(); ++at) {
       const Part& part = board.parts[at];
       if (part.role != declaration.role || part.first_replica != at) continue;
-      Proposals proposals(board, part, changes);
-      declaration.propose(proposals);
+      for (std::size_t each = 0; each < (declaration.is_for_each_handler ? part.handlers : 1U); ++each) {
+        Proposals proposals(
+            board, part, declaration.is_for_each_handler ? &board.handlers_of(part)[each] : nullptr, changes);
+        declaration.propose(proposals);
+      }
     }
   }
   return changes;

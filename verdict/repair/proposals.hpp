@@ -22,31 +22,41 @@ struct Tuning {
   std::string_view only_from{};  // the value that the parameter must have now; empty: any
 };
 
-// Collects the candidate changes of one part. Its replicas share them.
+// Collects the candidate changes of one part, or of one of its handlers. Its replicas share them.
 class Proposals {
  public:
-  Proposals(const Board& board, const Part& part, std::vector<Remedy>& changes)
-      : board_(board), part_(part), changes_(changes) {}
+  Proposals(const Board& board, const Part& part, const BoardHandler* handler, std::vector<Remedy>& changes)
+      : board_(board), part_(part), handler_(handler), changes_(changes) {}
 
   [[nodiscard]] const Board& board() const { return board_; }
   [[nodiscard]] const Part& part() const { return part_; }
   [[nodiscard]] const Part& server_of(LinkId link) const {
     return board_.parts[index(board_.links[index(link)].server)];
   }
-  // Precondition: the part is a consumer.
-  [[nodiscard]] const Handler& handler() const;
+  // These and the changes of steps are only for the declarations that run for each handler.
+  [[nodiscard]] const BoardHandler& laid_out() const { return *handler_; }
+  [[nodiscard]] const Handler& handler() const { return steps_in(false); }
+  [[nodiscard]] const Handler& steps_in(bool is_giving_up) const {
+    return handler_->stated->list(is_giving_up);
+  }
+  [[nodiscard]] const std::vector<Effect>& effects() const { return board_.effects_of(*handler_); }
 
   // `reason` continues "In PART, ". It may have slots for product terms, such as <lease>, and {1} for
   // `value`.
   Remedy& add(std::string_view topic, Symptoms helps, const char* reason, const std::string& value = {});
+  // Adds a change of the steps of these handlers, even if they have those steps already.
+  Remedy& add_with_steps(const std::vector<const BoardHandler*>& handlers, std::string_view topic,
+                         Symptoms helps, std::function<void(Handler&)> change, const char* reason);
+
   // These add nothing if the part has no such parameter, or if nothing would change.
   void tune(std::span<const Tuning> tunings);
   void set(std::string_view param, const std::string& value, Symptoms helps, const char* reason);
   Remedy* change_handler(std::string_view topic, Symptoms helps, std::function<void(Handler&)> change,
                          const char* reason, const std::string& value = {});
-  // `list` is one of kStepLists.
-  [[nodiscard]] const Handler& steps_in(std::string_view list) const;
-  Remedy* change_list(std::string_view list, const std::string& topic, Symptoms helps,
+  // Offers one change of all these handlers. It leaves out those that would stay the same.
+  Remedy* change_together(std::vector<const BoardHandler*> handlers, std::string_view topic, Symptoms helps,
+                          std::function<void(Handler&)> change, const char* reason);
+  Remedy* change_list(bool is_giving_up, const std::string& topic, Symptoms helps,
                       std::function<void(Handler&)> change, const char* reason,
                       const std::string& value = {});
   // Offers the change for the handler, and separately for `on_giving_up`.
@@ -54,8 +64,14 @@ class Proposals {
                         const char* reason, const std::string& value = {});
 
  private:
+  Remedy& add_at(const std::string& where, bool is_webhook, std::string topic, Symptoms helps,
+                 const char* reason, const std::string& value);
+  Remedy& add_for_lists(std::vector<HandlerPlace> lists, std::string topic, Symptoms helps,
+                        std::function<void(Handler&)> change, const char* reason, const std::string& value);
+
   const Board& board_;
   const Part& part_;
+  const BoardHandler* handler_;
   std::vector<Remedy>& changes_;
 };
 

@@ -28,11 +28,16 @@ constexpr std::int64_t kLargestFactor = 64;
 // it counts once.
 std::int64_t repeats_of_delay(const Board& board, const std::string& worker, Duration delay) {
   const PartId id = board.find_part(worker).value_or(PartId{});
-  const Link& link = board.links[index(board.parts[index(id)].links.front())];
-  const std::int64_t attempts = link.has_positions
-                                    ? board.params<ConsumerParams>(id).gives_up_after.value_or(1)
-                                    : board.params<BrokerParams>(link.server).tries;
-  return delay <= 2s || attempts > kLargestFactor ? 1 : attempts;
+  std::int64_t repeats = 1;
+  for (const LinkId input : board.parts[index(id)].input_links()) {
+    const Link& link = board.links[index(input)];
+    const std::int64_t attempts = link.has_positions
+                                      ? board.params<ConsumerParams>(id).gives_up_after.value_or(1)
+                                      : board.params<BrokerParams>(link.server).tries;
+    if (delay > 2s && attempts <= kLargestFactor && !link.carries_requests)
+      repeats = std::max(repeats, attempts);
+  }
+  return repeats;
 }
 
 }  // namespace

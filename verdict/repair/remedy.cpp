@@ -5,30 +5,25 @@
 #include <utility>
 
 #include "io/document/patch.hpp"
+#include "io/text/quoted_text.hpp"
 #include "io/text/subsequence.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/parts/consumer.hpp"
+#include "sim/parts/effect_layout.hpp"
 
 namespace ackboard {
 namespace {
 
-const Handler* handler_named(const Board& board, const std::string& name, std::string_view list = "handler") {
-  const std::optional<PartId> id = board.find_part(name);
-  if (!id || board.parts[index(*id)].role != Role::consumer) return nullptr;
-  const auto& params = board.params<ConsumerParams>(*id);
-  return list == "handler" ? &params.handler : &params.on_giving_up;
-}
-
 // Steps that did not change keep the spelling that they have in `written`.
 Node handler_node(const Part& part, const std::vector<HandlerStep>& before, Handler handler,
-                  const Node* written) {
+                  const Node& written) {
   handler.preset = {};
   Node node = value_node(*find_param(part, "handler"), handler);
-  if (written == nullptr || written->items.size() != before.size()) return node;
+  if (written.items.size() != before.size()) return node;
   for (std::size_t at = 0; at < handler.steps.size(); ++at) {
     const auto same = std::find(before.begin(), before.end(), handler.steps[at]);
     if (same != before.end())
-      node.items.own()[at] = written->items[static_cast<std::size_t>(same - before.begin())];
+      node.items.own()[at] = written.items[static_cast<std::size_t>(same - before.begin())];
   }
   return node;
 }
@@ -57,7 +52,7 @@ std::size_t param_edit_count(const Node& before, const Node& after) {
   for (const Member& member : before.members) count += after.find(member.name) == nullptr ? 1U : 0U;
   for (const Member& member : after.members) {
     const Node* old = before.find(member.name);
-    if (member.name != "handler" && member.name != "on_giving_up" &&
+    if (member.name != "handler" && member.name != "handlers" && member.name != "on_giving_up" &&
         (old == nullptr || document_text(*old) != document_text(member.value)))
       ++count;
   }
@@ -72,6 +67,22 @@ std::size_t link_edit_count(const SharedList<Node>& before, const SharedList<Nod
 }
 
 }  // namespace
+
+HandlerPlace place_of(const Board& board, const BoardHandler& handler, bool is_giving_up) {
+  return {board.part_of(handler).drafted, handler.name(), is_giving_up};
+}
+
+const BoardHandler* find_handler(const Board& board, const HandlerPlace& place) {
+  const std::optional<PartId> id = board.find_part(place.worker);
+  if (!id) return nullptr;
+  const std::span<const BoardHandler> handlers = board.handlers_of(board.parts[index(*id)]);
+  const auto found = std::ranges::find(handlers, place.name, &BoardHandler::name);
+  return found == handlers.end() ? nullptr : &*found;
+}
+
+std::string place_words(const HandlerPlace& place) {
+  return in_quotes(place.worker) + (place.name.empty() ? "" : " (`" + place.name + "`)");
+}
 
 bool Remedy::is_among(const std::vector<Remedy>& changes) const {
   return std::any_of(changes.begin(), changes.end(),
@@ -125,24 +136,25 @@ const ParamSpec* find_param(const Part& part, std::string_view name) {
 
 Node changed_document(const Variant& variant, const std::vector<Remedy>& changes) {
   Node document = variant.document;
-  std::map<std::pair<std::string, std::string>, Handler> handlers;  // by part and list
+  std::map<HandlerPlace, Handler> handlers;
   for (const Remedy& change : changes) {
     if (change.change_structure) change.change_structure(document);
     // The part may come from an earlier change that is no longer in the list.
     if (document.find("board")->find(change.part) == nullptr) continue;
     for (const ParamSetting& setting : change.settings)
       set_part_member(document, change.part, setting.name, value_from_text(setting.value));
-    if (!change.change_handler) continue;
-    const Handler& original = *handler_named(variant.board, change.part, change.list);
-    change.change_handler(handlers.try_emplace({change.part, change.list}, original).first->second);
+    for (const HandlerPlace& place : change.lists) {
+      const Handler& original = find_handler(variant.board, place)->stated->list(place.is_giving_up);
+      change.change_handler(handlers.try_emplace(place, original).first->second);
+    }
   }
-  for (const auto& [where, handler] : handlers) {
-    const auto& [name, list] = where;
-    const Part& part = variant.board.parts[index(variant.board.find_part(name).value_or(PartId{}))];
-    const Node* written = variant.document.find("board")->find(name)->find(list);
-    const std::vector<HandlerStep>& before = handler_named(variant.board, name, list)->steps;
-    if (handler.steps != before)
-      set_part_member(document, name, list, handler_node(part, before, handler, written));
+  for (const auto& [place, handler] : handlers) {
+    const BoardHandler& original = *find_handler(variant.board, place);
+    const std::vector<HandlerStep>& before = original.stated->list(place.is_giving_up).steps;
+    if (handler.steps == before) continue;
+    write_steps(document, place,
+                handler_node(variant.board.part_of(original), before, handler,
+                             written_steps(variant.document, place)));
   }
   return document;
 }
@@ -153,10 +165,12 @@ std::size_t edit_count(const Variant& before, const Variant& after) {
   for (const Member& part : after.document.find("board")->members) {
     const Node* old = before.document.find("board")->find(part.name);
     count += old == nullptr ? 1 : param_edit_count(*old, part.value);
-    for (const std::string_view list : kStepLists) {
-      if (const Handler* handler = handler_named(before.board, part.name, list))
-        count += step_edit_count(*handler, *handler_named(after.board, part.name, list));
-    }
+  }
+  for (const BoardHandler& old : before.board.handlers) {
+    if (!is_first_replica(before.board, old)) continue;
+    const NamedHandler& now = *find_handler(after.board, place_of(before.board, old))->stated;
+    count += step_edit_count(old.stated->handler, now.handler) +
+             step_edit_count(old.stated->on_giving_up, now.on_giving_up);
   }
   return count;
 }

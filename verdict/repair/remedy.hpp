@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "io/edit/stated_handlers.hpp"
 #include "io/scenario/scenario.hpp"
 
 namespace ackboard {
@@ -20,7 +21,11 @@ inline constexpr Symptoms kEverySymptom = 127;
 // What a violated goal on this measure can mean. Null stands for a run that never finishes.
 Symptoms symptoms_of(const MeasureKind* measure);
 
-inline constexpr std::string_view kStepLists[] = {"handler", "on_giving_up"};
+HandlerPlace place_of(const Board& board, const BoardHandler& handler, bool is_giving_up = false);
+// The handler at that place, in the first replica of its worker. Null if the board has none.
+const BoardHandler* find_handler(const Board& board, const HandlerPlace& place);
+// `"orders"`, or with the name of a handler: "orders" (`place`).
+std::string place_words(const HandlerPlace& place);
 
 struct ParamSetting {
   std::string name;
@@ -39,8 +44,9 @@ struct Remedy {
   bool is_foreign =
       false;              // it changes somebody else's system, so it can only explain why there is no repair
   bool may_lose = false;  // it skips or undoes work, so only the complete search can tell whether it helps
-  std::string list = "handler";  // the parameter that `change_handler` changes
-  bool ends_waste = false;       // without it, work fails even without a fault, so advice tries it first
+  std::vector<HandlerPlace>
+      lists{};              // that `change_handler` changes; some edits work only in several at once
+  bool ends_waste = false;  // without it, work fails even without a fault, so advice tries it first
 
   [[nodiscard]] bool has_topic_of(const Remedy& other) const {
     return part == other.part && topic == other.topic;

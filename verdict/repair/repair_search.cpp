@@ -11,7 +11,8 @@
 namespace ackboard {
 namespace {
 
-constexpr std::size_t kMostChanges = 12;
+// A board of services may need one more for each of its handlers.
+constexpr std::size_t kUsualChanges = 12, kMostChanges = 64;
 constexpr std::size_t kMostConfirmations = 8, kMostConfirmationsIfLarge = 4;
 // Work that goes into alternatives after the first promising repair, and that any search may spend on them.
 constexpr std::uint64_t kWorkForAlternatives = 2'000'000;
@@ -64,7 +65,10 @@ bool is_better_repair(const Repair& one, const Repair& other) {
 
 void RepairSearch::extend(const TriedDesign& design, const std::vector<Remedy>& changes,
                           const Violation& failure, bool is_idle) {
-  if (changes.size() >= kMostChanges) return;
+  const Board& board = screen_.original().board;
+  if (changes.size() >=
+      std::min(kUsualChanges + (board.has_services ? board.handlers.size() : 0), kMostChanges))
+    return;
   for (Remedy& change : candidate_changes(design.variant.board)) {
     if ((change.helps & symptoms_of(failure.measure)) == 0) continue;
     if (limits_.allows != nullptr ? !limits_.allows(change) : change.is_foreign) continue;

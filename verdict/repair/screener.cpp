@@ -183,7 +183,7 @@ Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
   if (const std::optional<Violation> failure = replay_all(design)) return {failure};
   if (honesty_.disables_recovery(design) || honesty_.only_changes_accounting(design, known_)) return {};
   if (Screening moved = search_known_places(design); moved.failure) return moved;
-  ReachLog reached(design.searched.board.parts.size());
+  ReachLog reached(design.searched.board);
   const auto search_in = [&](Scope scope) {
     const Variant& variant = *runs_.in_scope(design, scope);
     SearchOptions options = runs_.limited_options(variant);
@@ -304,7 +304,7 @@ bool Screener::passes_at_one_job(const TriedDesign& design) {
     return false;
   const Scope scope = runs_.smallest_scope(design);
   const Variant& variant = *runs_.in_scope(design, scope);
-  ReachLog reached(variant.board.parts.size());
+  ReachLog reached(variant.board);
   SearchOptions options = runs_.limited_options(variant);
   options.most_schedules = kMostSchedules;
   options.reached = &reached;

@@ -44,7 +44,8 @@ class Screener {
   [[nodiscard]] bool is_stopped() const { return runs_.options().search.is_stopped(); }
 
   // Nothing if the reader rejects the document, or notes that a changed parameter has no effect on this
-  // board or product, if the real product would reject it, or if an effect is gone.
+  // board or product, if the real product would reject it, if an effect is gone, or if a case takes another
+  // branch.
   std::optional<TriedDesign> read(const Node& document, const std::vector<Remedy>& changes) {
     return runs_.read(document, changes);
   }

@@ -61,9 +61,12 @@ JobWait longest_wait(const Board& board, const SearchOptions& options, const std
   Simulation simulation(board);
   JobWait longest;
   std::uint64_t events = 0;
+  // A delayed message makes its job wait without any fault.
+  const Duration usual = board.longest_delay > 0s ? wait_after(simulation, options.seed, {}).beyond : 0s;
   for (const Schedule& faults : schedules) {
     if (events > kEventsOfAllWaits) break;
     JobWait wait = wait_after(simulation, options.seed, faults);
+    wait.beyond -= std::min(usual, wait.beyond);
     events += simulation.state().counters.events;
     // Of two similar waits, the first has no more faults.
     if (wait.beyond > longest.beyond + longest.beyond / 20) longest = std::move(wait);

@@ -11,7 +11,7 @@ namespace ackboard {
 struct JobWait {
   Schedule faults;
   Duration takes{};   // from the job's arrival until it has ended
-  Duration beyond{};  // the part of that time which the faults themselves do not last
+  Duration beyond{};  // the part of that time which is neither a fault's duration nor a message's delay
   std::uint64_t deliveries = 0;
   bool is_cut = false;  // the run ended before the job did
 };

@@ -105,7 +105,7 @@ void add_judged(SearchResult& result, const Board& board, const Schedule& faults
   result.add({missed, faults, {}, is_timing});
   if (is_timing) return result.timings += one;
   PlaceCodes codes;
-  for (const Injection& fault : faults) codes = codes.with(code_of(fault.point));
+  for (const Injection& fault : faults) codes = codes.with(code_of(board, fault.point));
   SearchDepth& depth = result.depths.back();
   depth.states = ++depth.schedules;
   depth.broken += one.broken;
@@ -130,8 +130,7 @@ std::vector<Schedule> races_for_expired_claims(const Board& board, const Assumpt
           std::min(expiry + edge_of(end - expiry) - repeat->at, assumed.retry_within.value_or(0s));
       races.push_back({{repeat->fault.point, delay / 1ms * 1ms}, probe->fault});
     }
-    if (const Duration hold = board.parts[point.place].steps[point.step].hold; hold != kEndless)
-      expiry = later(probe->at, hold);
+    if (const Duration hold = board.step_at(point).hold; hold != kEndless) expiry = later(probe->at, hold);
   }
   return races;
 }
@@ -140,7 +139,7 @@ std::vector<Schedule> races_for_expired_claims(const Board& board, const Assumpt
 // later jobs may wait.
 bool is_pause_with_locks(const Board& board, const FaultPoint& point) {
   if (point.question != Question::pausing) return false;
-  const std::span<const BoardStep> steps = board.parts[point.place].handler();
+  const std::span<const BoardStep> steps = board.handler_at(point)->handler();
   if (point.step >= steps.size()) return false;
   const BoardStep& step = steps[point.step];
   const auto applies = [](const BoardStep& each) { return has_effect(each.role); };

@@ -13,13 +13,11 @@ ConflictRaces::ConflictRaces(const Board& board, const SearchOptions& options)
       options_(options),
       conflicts_(board),
       pause_(options.assumed(board).pause.value_or(0s)),
-      contested_(board.parts.size()),
+      contested_(board.handlers.size()),
       simulation_(board) {
-  for (const Link& one : board.links) {
-    for (const Link& other : board.links) {
-      if (one.talk == Talk::consuming && other.talk == Talk::consuming)
-        contested_[index(one.client)] |= conflicts_.steps(index(one.client), index(other.client));
-    }
+  for (const BoardHandler& one : board.handlers) {
+    for (const BoardHandler& other : board.handlers)
+      contested_[index(board.id_of(one))] |= conflicts_.steps(one, other);
   }
 }
 
@@ -56,7 +54,7 @@ std::vector<ConflictRaces::Sighting> ConflictRaces::observe(const Schedule& sche
   simulation_.watch(&points_, only(Question::pausing) | only(Question::step_boundary));
   EventQueue<Event>& queue = simulation_.state().queue;
   std::vector<Sighting> seen;
-  std::vector<std::uint32_t> steps(board_.queues.size());
+  std::vector<std::uint32_t> steps(board_.subscribers.size());
   std::size_t placed = 0, kept = 0;
   bool has_new_step = true;
   Time awaited = kStart;
@@ -71,11 +69,12 @@ std::vector<ConflictRaces::Sighting> ConflictRaces::observe(const Schedule& sche
   for (points_.clear(); queue.has_until(to - 1ns) && goes_on() && simulation_.step(); points_.clear()) {
     for (const FaultPoint& point : points_) {
       if (!is_contested(point)) continue;
-      if ((steps[point.queue] >> point.step & 1U) == 0) {
+      std::uint32_t& known = steps[index(board_.subscriber_at(point))];
+      if ((known >> point.step & 1U) == 0) {
         kept = seen.size() + kNearSightings;
         has_new_step = true;
       }
-      steps[point.queue] |= 1U << point.step;
+      known |= 1U << point.step;
       seen.push_back(sighting_at(point));
     }
     for (; placed < seen.size() && simulation_.instant_is_over(); ++placed)
@@ -118,7 +117,8 @@ Time ConflictRaces::end_of_long_waits(Time from, Time to) {
 
 bool ConflictRaces::is_contested(const FaultPoint& point) const {
   return point.job == job_ && (point.question == Question::pausing || point.after) &&
-         (contested_[point.place] >> point.step & 1U) != 0;
+         board_.parts[point.place].handlers > 0 &&
+         (contested_[index(board_.id_of(*board_.handler_at(point)))] >> point.step & 1U) != 0;
 }
 
 ConflictRaces::Sighting ConflictRaces::sighting_at(const FaultPoint& point) {
@@ -128,7 +128,7 @@ ConflictRaces::Sighting ConflictRaces::sighting_at(const FaultPoint& point) {
     sighting.standing = 3 * sighting.standing + std::uint64_t{simulation_.stands(job_, effect)};
   simulation_.state().queue.for_each([&](Time at, std::uint64_t, const Event& event) {
     if (event.signal == Signal::scan_due && at - sighting.at < pause_ &&
-        conflicts_.steps(point.place, index(event.part)) != 0)
+        conflicts_.steps(*board_.handler_at(point), event.part) != 0)
       sighting.near_scans |= std::uint64_t{1} << index(event.part) % 64;
   });
   return sighting;
@@ -136,28 +136,29 @@ ConflictRaces::Sighting ConflictRaces::sighting_at(const FaultPoint& point) {
 
 // Two deliveries of one message are left to sim/search/races.hpp.
 bool ConflictRaces::are_rivals(const FaultPoint& one, const FaultPoint& other) const {
-  return (one.queue != other.queue || one.copy != other.copy) &&
-         (conflicts_.steps(one.place, other.place) >> one.step & 1U) != 0 &&
-         (conflicts_.steps(other.place, one.place) >> other.step & 1U) != 0;
+  return (one.queue != other.queue || one.route != other.route || one.copy != other.copy) &&
+         (conflicts_.steps(one, other) >> one.step & 1U) != 0 &&
+         (conflicts_.steps(other, one) >> other.step & 1U) != 0;
 }
 
 // A meeting is the held step, the faults that still last, the scans that its pause would let select the job,
 // and the steps that its rivals run meanwhile.
 bool ConflictRaces::is_new_meeting(const Schedule& base, const Sighting& held,
                                    std::span<const Sighting> later_ones) {
-  std::vector<std::uint64_t> meeting(board_.queues.size());
+  std::vector<std::uint64_t> meeting(board_.subscribers.size());
   bool meets = held.near_scans != 0;
   for (const Sighting& each : later_ones) {
     if (each.at - held.at >= pause_) break;
     if (each.point.question != Question::pausing || !are_rivals(held.point, each.point)) continue;
-    meeting[each.point.queue] |= std::uint64_t{1} << each.point.step;
+    meeting[index(board_.subscriber_at(each.point))] |= std::uint64_t{1} << each.point.step;
     meets = true;
   }
-  meeting.insert(meeting.end(),
-                 {index(job_), held.point.queue, held.point.step, held.standing, held.near_scans});
+  meeting.insert(meeting.end(), {index(job_), index(board_.subscriber_at(held.point)), held.point.step,
+                                 held.standing, held.near_scans});
   for (const Injection& fault : base) {
     if (fault.is_lasting() && held.at < fault.at)
-      meeting.insert(meeting.end(), {fault.point.place, fault.point.step, std::uint64_t{fault.point.after}});
+      meeting.insert(meeting.end(), {fault.point.place, index(fault.point.route), fault.point.step,
+                                     std::uint64_t{fault.point.after}});
   }
   return meets && (options_.tries_all_timings || meetings_.insert(std::move(meeting)).second);
 }
@@ -166,13 +167,14 @@ bool ConflictRaces::is_new_meeting(const Schedule& base, const Sighting& held,
 // rival.
 bool ConflictRaces::hold(Schedule schedule, const Sighting& held, const Sighting* first, const Visit& visit) {
   schedule.push_back({held.point, pause_});
-  std::set<std::tuple<std::uint8_t, std::uint8_t, bool>> steps;  // a retry of a step adds no order
+  std::set<std::pair<MessageStep, bool>> steps;  // a retry of a step adds no order
   Time judged = kNever;
   for (const Sighting& rival : observe(schedule, held.at, later(held.at, pause_))) {
     const FaultPoint& point = rival.point;
     if (!are_rivals(held.point, point) || rival.just_after <= held.at ||
-        (first != nullptr && (point.queue != first->point.queue || !point.after)) ||
-        !steps.emplace(point.queue, point.step, point.after).second)
+        (first != nullptr &&
+         (board_.subscriber_at(point) != board_.subscriber_at(first->point) || !point.after)) ||
+        !steps.emplace(message_step(point), point.after).second)
       continue;
     schedule.back().amount = rival.just_after - held.at;
     if (std::exchange(judged, rival.just_after) != rival.just_after && !visit(schedule, held.at))

@@ -49,7 +49,7 @@ class ConflictRaces {
   const SearchOptions& options_;
   Conflicts conflicts_;
   Duration pause_;
-  std::vector<std::uint32_t> contested_;  // by part: its steps that conflict with any handler's
+  std::vector<std::uint32_t> contested_;  // by handler: its steps that conflict with any handler's
   Simulation simulation_;
   Checkpoints checkpoints_;
   Fork fork_;

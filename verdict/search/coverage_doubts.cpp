@@ -14,13 +14,14 @@
 namespace ackboard {
 namespace {
 
-// After how many failed deliveries the worker runs `on_giving_up`. Nothing if it retries for ever.
-std::optional<std::int64_t> attempts_to_give_up(const Board& board, const Part& worker) {
-  const auto& params = std::any_cast<const ConsumerParams&>(worker.params);
-  const Link& link = board.links[index(worker.links.front())];
+// After how many failed deliveries over that link the worker runs `on_giving_up`. Nothing if it retries for
+// ever.
+std::optional<std::int64_t> attempts_to_give_up(const Board& board, const Link& link) {
+  const ClientSettings& params = link.settings;
   if (params.on_failure == OnFailure::crash) return std::nullopt;
   if (params.on_failure == OnFailure::refuse || params.on_failure == OnFailure::ack) return 1;
-  if (params.on_failure == OnFailure::requeue && link.has_positions) return params.gives_up_after;
+  if (params.on_failure == OnFailure::requeue && link.has_positions)
+    return board.params<ConsumerParams>(link.client).gives_up_after;
   if (params.on_failure == OnFailure::requeue && !board.params<BrokerParams>(link.server).counts_given_back)
     return std::nullopt;
   const std::int64_t tries = board.parts[index(link.server)].tries;
@@ -28,13 +29,17 @@ std::optional<std::int64_t> attempts_to_give_up(const Board& board, const Part& 
 }
 
 std::optional<std::string> doubt_about_compensation(const Board& board, const SearchOptions& options,
-                                                    const Part& worker) {
+                                                    const CoveragePoint& point, const BoardHandler& handler) {
   const bool fails_steps =
       std::find(options.kinds.begin(), options.kinds.end(), find_fault_kind("fail")) != options.kinds.end();
-  const std::optional<std::int64_t> attempts = attempts_to_give_up(board, worker);
+  std::optional<std::int64_t> attempts;
+  for (const LinkId input : handler.inputs) {
+    const std::optional<std::int64_t> own = attempts_to_give_up(board, board.links[index(input)]);
+    if (own && (!attempts || own < attempts)) attempts = own;
+  }
   if (!attempts || !fails_steps) return std::nullopt;
-  const std::string doubt = "the search never reached on_giving_up of " + worker.drafted +
-                            ", which runs after " + number_text(static_cast<std::uint64_t>(*attempts)) +
+  const std::string doubt = "the search never reached " + point.words + ", which runs after " +
+                            number_text(static_cast<std::uint64_t>(*attempts)) +
                             (*attempts == 1 ? " failed attempt" : " failed attempts");
   if (board.until != kEndless) return doubt + R"(; raise or remove "until", or allow fewer attempts)";
   return doubt + (*attempts > 1 ? "; search it with fewer attempts"
@@ -55,14 +60,14 @@ std::optional<std::string> doubt_about_scan(const Board& board, const SearchOpti
 }
 
 // Whether `unless` guards the step with an effect that the same handler has always applied by then.
-bool is_always_skipped(const Part& part, std::size_t step) {
-  const auto guard_of = [&part](std::size_t guarded, auto fits) {
-    return std::any_of(part.steps.begin(), part.steps.end(), [&](const BoardStep& test) {
+bool is_always_skipped(const BoardHandler& handler, std::size_t step) {
+  const auto guard_of = [&handler](std::size_t guarded, auto fits) {
+    return std::ranges::any_of(handler.steps, [&](const BoardStep& test) {
       return test.role == StepRole::tests && test.condition.guards == guarded && fits(test);
     });
   };
-  for (std::size_t at = 0; at < step && step < part.handler_steps; ++at) {
-    const BoardStep& earlier = part.steps[at];
+  for (std::size_t at = 0; at < step && step < handler.handler_steps; ++at) {
+    const BoardStep& earlier = handler.steps[at];
     if (!has_effect(earlier.role) || earlier.undoes || guard_of(at, [](const BoardStep&) { return true; }))
       continue;
     const auto is_unless_earlier = [&earlier](const BoardStep& test) {
@@ -75,12 +80,12 @@ bool is_always_skipped(const Part& part, std::size_t step) {
 }
 
 bool has_tried_to_apply(const Board& board, const Reach& reach, std::string_view effect) {
-  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& part) {
-    const std::uint32_t begun = reach_of(board, reach, part).begun;
-    for (std::size_t at = 0; at < part.steps.size(); ++at) {
-      const BoardStep& step = part.steps[at];
+  return std::ranges::any_of(board.handlers, [&](const BoardHandler& handler) {
+    const std::uint32_t begun = reach_of(board, reach, handler).begun;
+    for (std::size_t at = 0; at < handler.steps.size(); ++at) {
+      const BoardStep& step = handler.steps[at];
       if ((begun >> at & 1U) != 0 && has_effect(step.role) &&
-          board.effects_of(part)[step.effect].name == effect)
+          board.effects_of(handler)[step.effect].name == effect)
         return true;
     }
     return false;
@@ -119,19 +124,19 @@ std::vector<std::string> doubts_about_coverage(const Variant& variant, const Sea
     if (doubt) doubts.push_back(std::move(*doubt));
   };
   for (const CoveragePoint& point : coverage_points(board, reach)) {
-    const std::optional<PartId> part = board.find_part(point.name);
-    if (point.is_reached || point.is_implied || !part) continue;
+    if (point.is_reached || point.is_implied) continue;
+    if (point.kind == CoveragePoint::Kind::scan)
+      add(doubt_about_scan(board, options, reach, board.parts[index(*board.find_part(point.name))]));
+    if (!point.handler) continue;
+    const BoardHandler& handler = board.handlers[index(*point.handler)];
     if (point.kind == CoveragePoint::Kind::compensation)
-      add(doubt_about_compensation(board, options, board.parts[index(*part)]));
-    if (point.kind == CoveragePoint::Kind::step && point.step && reach.hit_work_limit &&
-        board.parts[index(*part)].steps[*point.step].undoes)
+      add(doubt_about_compensation(board, options, point, handler));
+    if (point.kind != CoveragePoint::Kind::step) continue;
+    if (reach.hit_work_limit && handler.steps[point.step].undoes)
       add("the search reached its limit on work before " + point.words + "; search it with fewer attempts");
-    if (point.kind == CoveragePoint::Kind::step && point.step &&
-        is_always_skipped(board.parts[index(*part)], *point.step))
+    if (is_always_skipped(handler, point.step))
       add(point.words +
           R"( never runs, because an earlier step always applies the effect that its "unless" names)");
-    if (point.kind == CoveragePoint::Kind::scan)
-      add(doubt_about_scan(board, options, reach, board.parts[index(*part)]));
   }
   for (const Goal& goal : variant.goals) add(doubt_about_goal(board, reach, goal));
   if (reach.has_cut_off_job && hides_cut_off_jobs(variant.goals))

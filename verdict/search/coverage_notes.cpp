@@ -33,9 +33,8 @@ std::string reached_words(const std::vector<CoveragePoint>& points) {
 
 bool is_called_by_a_step(const Board& board, const Part& service) {
   return std::any_of(service.links.begin(), service.links.end(), [&board](LinkId link) {
-    const std::vector<BoardStep>& steps = board.parts[index(board.links[index(link)].client)].steps;
-    return std::any_of(steps.begin(), steps.end(),
-                       [link](const BoardStep& step) { return step.link == link; });
+    return std::ranges::any_of(board.steps_of(board.parts[index(board.links[index(link)].client)]),
+                               [link](const BoardStep& step) { return step.link == link; });
   });
 }
 
@@ -52,8 +51,7 @@ std::string unreached_words(const std::vector<CoveragePoint>& points, const Boar
   return joined(parts, "; ");
 }
 
-bool is_success_at(const Part& origin, std::size_t outcome) {
-  const EndRules& rules = origin.end_rules;
+bool is_success_under(const EndRules& rules, std::size_t outcome) {
   return std::any_of(rules.allowed.begin(), rules.allowed.end(), [&](const EndRules::Allowed& each) {
     return each.outcome == outcome && each.effects.any() && each.effects == (rules.required & rules.listed);
   });
@@ -61,15 +59,28 @@ bool is_success_at(const Part& origin, std::size_t outcome) {
 
 // An outcome that was written for one kind of job also allows another kind to stop halfway.
 void add_borrowed_outcomes(const Board& board, std::vector<std::string>& parts) {
-  for (const Part& origin : board.parts) {
-    for (const EndRules::Allowed& each : origin.end_rules.allowed) {
-      const auto owner = std::find_if(board.parts.begin(), board.parts.end(), [&each](const Part& other) {
-        return is_success_at(other, each.outcome);
-      });
-      if (owner == board.parts.end() || is_success_at(origin, each.outcome)) continue;
-      parts.push_back("whether a job of " + origin.drafted + " ends as `" +
-                      board.outcomes[each.outcome].name + "`, which is how the jobs of " + owner->drafted +
-                      " succeed (list an effect that only those have)");
+  std::vector<const EndRules*> all;
+  for (const JobGroup& group : board.groups) {
+    for (const EndRules& rules : group.end_rules) all.push_back(&rules);
+  }
+  const auto entry_of = [&board](const EndRules* rules) -> const std::string& {
+    return board
+        .parts[index(board.has_services ? rules->producer
+                                        : board.routes[index(rules->entries.front())].broker)]
+        .drafted;
+  };
+  for (const EndRules* rules : all) {
+    for (const EndRules::Allowed& each : rules->allowed) {
+      const auto succeeds = [&each](const EndRules* other) { return is_success_under(*other, each.outcome); };
+      const auto is_own = [&](const EndRules* other) {
+        return other->producer == rules->producer && succeeds(other);
+      };
+      const auto owner = std::ranges::find_if(all, succeeds);
+      if (owner == all.end() || std::ranges::any_of(all, is_own)) continue;
+      std::string words = "whether a job of " + entry_of(rules) + " ends as `" +
+                          board.outcomes[each.outcome].name + "`, which is how the jobs of " +
+                          entry_of(*owner) + " succeed (list an effect that only those have)";
+      if (!std::ranges::contains(parts, words)) parts.push_back(std::move(words));
     }
   }
 }

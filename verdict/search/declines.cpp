@@ -44,14 +44,14 @@ DeclinedRetries retries_during(const Board& board, std::uint64_t seed, const Inj
   std::vector<FaultPoint> points;
   simulation.watch(&points, only(Question::answering));
   DeclinedRetries retries;
-  std::set<std::pair<std::uint8_t, std::uint8_t>> steps;
-  std::set<std::uint8_t> queues;
+  std::set<MessageStep> steps;
+  std::set<std::pair<std::uint8_t, RouteId>> queues;
   for (Time last = kNever; simulation.now() < decline.at && simulation.step(); points.clear()) {
     for (const FaultPoint& point : points) {
-      if (point.job == decline.point.job && steps.emplace(point.queue, point.step).second) {
+      if (point.job == decline.point.job && steps.insert(message_step(point)).second) {
         retries.turns.insert(retries.ends.size());
         // The other queue may keep the next retry from calling at all, but only by winning a race against it.
-        if (queues.insert(point.queue).second && last < simulation.now()) {
+        if (queues.emplace(point.queue, point.route).second && last < simulation.now()) {
           retries.ends.push_back(plain_time_between(last, simulation.now()));
           retries.turns.insert(retries.ends.size());
         }

@@ -1,12 +1,17 @@
 // A declined call, such as the charge of a card without funds, can succeed at any later retry.
 #pragma once
 
+#include <tuple>
 #include <vector>
 
 #include "sim/search/probes.hpp"
 #include "sim/search/run_judge.hpp"
 
 namespace ackboard {
+
+// A step of the handler that takes one queue's messages of one route.
+using MessageStep = std::tuple<std::uint8_t, RouteId, std::uint8_t>;
+inline MessageStep message_step(const FaultPoint& point) { return {point.queue, point.route, point.step}; }
 
 // The most events that a run may take on its way to a late scan, such as a deadline after a month of retries.
 inline std::uint64_t events_until_late_scan(const Board& board) { return 500 * usual_run_length(board); }

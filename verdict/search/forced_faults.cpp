@@ -10,16 +10,11 @@
 namespace ackboard {
 namespace {
 
-bool has_job_with_several_outcomes(const Board& board) {
-  return std::any_of(board.parts.begin(), board.parts.end(),
-                     [](const Part& part) { return part.end_rules.allowed.size() > 1; });
-}
-
 // Whether a job has effects at several services, which no transaction can roll back together.
 bool has_saga(const Board& board) {
-  for (const Part& part : board.parts) {
+  for (const JobGroup& group : board.groups) {
     PartId first = kNoPart;
-    for (const Effect& effect : part.effects) {
+    for (const Effect& effect : group.effects) {
       if (effect.holder == kNoPart || board.parts[index(effect.holder)].role != Role::called) continue;
       if (first != kNoPart && first != effect.holder) return true;
       first = effect.holder;
@@ -46,7 +41,7 @@ bool expects_declines(const Variant& variant) {
   const bool has_dropped_recovery = variant.file_has_recovery && !expects_recovery(variant);
   if (has_dropped_recovery && has_saga(board) && !has_job_with_several_outcomes(board)) return true;
   return board.outcomes.empty() &&
-         (board.has_undos || std::any_of(variant.goals.begin(), variant.goals.end(), allows_undone));
+         (board.has_compensations || std::any_of(variant.goals.begin(), variant.goals.end(), allows_undone));
 }
 
 MissedGoals goals_on_settling(const std::vector<Goal>& goals) {
@@ -71,9 +66,7 @@ FailingSteps failing_steps_of(const Variant& variant) {
   return has_job_with_several_outcomes(variant.board) ? FailingSteps::calls : FailingSteps::none;
 }
 
-bool has_several_outcomes(const Board& board, JobId job) {
-  return end_rules_of(board, job).allowed.size() > 1;
-}
+bool has_several_outcomes(const Board& board, JobId job) { return end_rules_of(board, job).choices > 1; }
 
 bool declines_charges(const Board& board, FailingSteps failing, const Part& part) {
   return (failing == FailingSteps::all_charges || has_job_with_several_outcomes(board)) &&
@@ -95,7 +88,8 @@ bool is_forced(const Board& board, const SearchOptions& options, const Schedule&
   const bool is_redriven =
       !schedule.empty() && is_moment_of(schedule.back().point, Signal::dead_letters_back);
   return std::any_of(schedule.begin(), schedule.end(), [&](const Injection& fault) {
-    return fault.is_lasting() ? !is_redriven : !board.schedulers.empty() && is_longer_than(fault, assumed);
+    const bool awaits_timer = !board.schedulers.empty() || board.longest_delay > 0s;
+    return fault.is_lasting() ? !is_redriven : awaits_timer && is_longer_than(fault, assumed);
   });
 }
 
@@ -130,7 +124,9 @@ MissedGoals ForcedJudge::harm_of_run(const Schedule& schedule, const How& how) {
   // The fault is that long only to meet a scan. What it does to the board by itself is a matter for the
   // margins.
   const auto is_long_outage = [this](const Injection& fault) {
-    return fault.point.question != Question::pausing && is_longer_than(fault, assumed_);
+    const Question question = fault.point.question;
+    return question != Question::pausing && question != Question::travelling &&
+           is_longer_than(fault, assumed_);
   };
   if (missed != 0 && std::any_of(schedule.begin(), schedule.end(), is_long_outage))
     missed &= ~harm_without_scans(schedule);
@@ -188,10 +184,10 @@ bool ForcedJudge::keeps_effect(JobId job) {
     const std::int64_t attempts = std::max<std::int64_t>(board_.parts[index(row.broker)].tries, 1);
     if (row.job == job) rounds = std::max(rounds, std::int64_t{row.spared} / attempts);
   }
-  const Part& origin = board_.parts[index(board_.origin_of(board_.users_of(job)))];
-  const JobEffects effects = effects_in(simulation(), origin, job);
-  for (std::size_t effect = 0; effect < origin.effects.size(); ++effect) {
-    if (!effects.standing[effect] || !origin.end_rules.required[effect]) continue;
+  const EffectSet& required = end_rules_of(board_, job).required;
+  const JobEffects effects = effects_in(simulation(), job);
+  for (std::size_t effect = 0; effect < board_.effects_of(job).size(); ++effect) {
+    if (!effects.standing[effect] || !required[effect]) continue;
     if (!effects.undone[effect] || state.undos[simulation().effect_place(job, effect)].cancelled < rounds / 2)
       return true;
   }
@@ -203,7 +199,7 @@ bool ForcedJudge::has_kept_job_from_starting(const Injection& fault) {
   const FaultPoint& point = fault.point;
   const Part& part = board_.parts[point.place];
   if (has_several_outcomes(board_, point.job) &&
-      (part.role == Role::called || part.steps[point.step].role == StepRole::calls))
+      (part.role == Role::called || board_.step_at(point).role == StepRole::calls))
     return false;
   for (std::size_t effect = 0; effect < board_.effects_of(point.job).size(); ++effect) {
     if (simulation().effect_row(point.job, static_cast<std::uint8_t>(effect)).effects > 0) return false;

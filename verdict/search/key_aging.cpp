@@ -31,8 +31,11 @@ void postpone_expiries(Simulation& simulation, Time after, Duration by) {
       postpone(state.kept[key].at, part.key_lifetime);
     const auto* broker = std::any_cast<BrokerParams>(&part.params);
     if (broker == nullptr || !broker->drops_repeats_for) continue;
-    for (std::size_t row = part.known_at; row < state.known.size(); row += board.known)
-      postpone(state.known[row], *broker->drops_repeats_for);
+    for (const RouteId route : part.routes) {
+      for (std::size_t row = board.routes[index(route)].known_at; row < state.known.size();
+           row += board.known)
+        postpone(state.known[row], *broker->drops_repeats_for);
+    }
   }
   for (StoreRow& row : state.store_rows) postpone(row.expires, 0s);
 }

@@ -146,7 +146,7 @@ Duration first_arrival(const Part& producer) {
 Duration first_arrival(const Board& board) {
   Duration first = kEndless;
   for (const Part& part : board.parts) {
-    if (part.role == Role::publisher) first = std::min(first, first_arrival(part));
+    if (part.role == Role::publisher && part.follows == kNoPart) first = std::min(first, first_arrival(part));
   }
   return first;
 }

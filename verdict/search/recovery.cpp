@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/scheduler.hpp"
@@ -12,6 +13,7 @@
 #include "sim/search/timers.hpp"
 #include "verdict/search/conflict_races.hpp"
 #include "verdict/search/declines.hpp"
+#include "verdict/search/held_messages.hpp"
 
 namespace ackboard {
 namespace {
@@ -19,9 +21,10 @@ namespace {
 constexpr std::size_t kMostFaultsInRecovery = 400, kMostEventsAfterScan = 80;
 constexpr std::uint64_t kEventsOfRecoveryPairs = 10'000'000;
 
-bool has_last_attempt(const Board& board, const Part& worker) {
-  return board.parts[index(board.links[index(worker.links.front())].server)].tries != INT64_MAX ||
-         std::any_cast<const ConsumerParams&>(worker.params).gives_up_after;
+// Precondition: the point is at a consumer.
+bool has_last_attempt(const Board& board, const FaultPoint& point) {
+  return board.parts[index(board.queues[point.queue].broker)].tries != INT64_MAX ||
+         board.params<ConsumerParams>(PartId{point.place}).gives_up_after;
 }
 
 // Forces faults at the first job of each producer, and at the first job of each other branch.
@@ -42,8 +45,7 @@ class RecoverySearch {
     const std::vector<Probe> probes = faults_from({}, kStart);
     for (const Probe& probe : probes) {
       if (probe.fault.point.question == Question::asking_again) repeats_[probe.fault.point.job] = probe;
-      if (can_fail_for_long(probe.fault.point))
-        usual_steps_.emplace(probe.fault.point.queue, probe.fault.point.step);
+      if (can_fail_for_long(probe.fault.point)) usual_steps_.insert(message_step(probe.fault.point));
     }
     const bool has_pairs = options_.most_faults >= 2 && failing_ != FailingSteps::none;
     if (options_.stage) options_.stage("compensations and scans", probes.size() * (has_pairs ? 2 : 1));
@@ -62,8 +64,10 @@ class RecoverySearch {
         if (options_.progress) options_.progress(1);
       }
       if (!are_pairs && result_.breaks.empty()) try_meetings();
+      if (!are_pairs && result_.breaks.empty()) try_holds();
       if (!are_pairs) race_conflicts();
     }
+    if (options_.most_faults >= 2) add_faults_to_holds();
     result_.exhausted = !judge_.was_stopped();
     result_.fault = judge_.fault();
     return std::move(result_);
@@ -86,9 +90,9 @@ class RecoverySearch {
     simulation_.watch(&points_, only(Question::pausing));
     while (board_.jobs > jobs_.size() && simulation_.step()) {
     }
-    std::map<JobId, std::set<QueueStep>> steps;
-    for (const FaultPoint& point : points_) steps[point.job].emplace(point.queue, point.step);
-    std::set<QueueStep> covered;
+    std::map<JobId, std::set<MessageStep>> steps;
+    for (const FaultPoint& point : points_) steps[point.job].insert(message_step(point));
+    std::set<MessageStep> covered;
     for (const JobId job : jobs_) covered.merge(steps[job]);
     for (auto& [job, own] : steps) {
       const std::size_t before = covered.size();
@@ -133,9 +137,10 @@ class RecoverySearch {
   }
 
   [[nodiscard]] bool can_fail_for_long(const FaultPoint& point) const {
-    if (point.question != Question::answering || point.step >= board_.parts[point.place].handler_steps)
+    if (point.question != Question::answering || board_.parts[point.place].handlers == 0 ||
+        point.step >= board_.handler_at(point)->handler_steps)
       return false;
-    const StepRole role = board_.parts[point.place].steps[point.step].role;
+    const StepRole role = board_.step_at(point).role;
     return failing_ >= FailingSteps::all ? role != StepRole::acknowledges
                                          : failing_ == FailingSteps::calls && role == StepRole::calls &&
                                                has_several_outcomes(board_, point.job);
@@ -150,8 +155,7 @@ class RecoverySearch {
       schedule.back().at = kForGood;
       if (!run_to_recovery(schedule, probe, ends_at_scan)) return;
       const Time now = simulation_.now();
-      const bool has_more_attempts =
-          !is_given_up(point) && has_last_attempt(board_, board_.parts[point.place]);
+      const bool has_more_attempts = !is_given_up(point) && has_last_attempt(board_, point);
       schedule.back().at = later(now, 1s - (now - kStart) % 1s);
       schedule.size() == 1 ? try_recovery(schedule.front(), now, adds_faults) : judge(schedule);
       if (!has_more_attempts) return;
@@ -217,11 +221,11 @@ class RecoverySearch {
 
   // These are pairs, but a search of single faults needs those that lead to a further compensation.
   void fail_steps_of_recovery(const Injection& first, Time from, bool are_pairs) {
-    std::set<QueueStep> seen = usual_steps_;
+    std::set<MessageStep> seen = usual_steps_;
     for (const Probe& second : faults_from({first}, from)) {
       const FaultPoint& point = second.fault.point;
-      if (can_fail_for_long(point) && board_.parts[point.place].compensates() != are_pairs &&
-          seen.emplace(point.queue, point.step).second)
+      if (can_fail_for_long(point) && board_.handler_at(point)->compensates() != are_pairs &&
+          seen.insert(message_step(point)).second)
         try_lasting_failure({first}, second, false);
     }
   }
@@ -230,7 +234,7 @@ class RecoverySearch {
   bool run_to_recovery(const Schedule& schedule, const Probe& probe, bool ends_at_scan) {
     const Part& part = board_.parts[probe.fault.point.place];
     const bool must_end = (ends_at_scan && !board_.schedulers.empty()) ||
-                          (part.role == Role::consumer && has_last_attempt(board_, part));
+                          (part.role == Role::consumer && has_last_attempt(board_, probe.fault.point));
     start(schedule, must_end ? 30 : 2);
     EventQueue<Event>& queue = simulation_.state().queue;
     while (simulation_.step()) {
@@ -249,7 +253,8 @@ class RecoverySearch {
   bool is_given_up(const FaultPoint& point) {
     State& state = simulation_.state();
     const auto is_its = [&point](const MessageRow& row) {
-      return row.job == point.job && row.copy == point.copy && index(row.queue) == point.queue;
+      return row.job == point.job && row.copy == point.copy && index(row.queue) == point.queue &&
+             row.route == point.route;
     };
     const auto gives_up = [&](const AttemptRow& row) {
       return row.gives_up && row.is_active() &&
@@ -325,6 +330,30 @@ class RecoverySearch {
     }
   }
 
+  // The short holds come first, because they are the plainer counterexamples.
+  void try_holds() {
+    holds_ = held_messages(board_, options_, jobs_);
+    std::multimap<Duration, const HeldMessage*> by_duration;
+    for (const HeldMessage& held : holds_) {
+      std::set<Duration> durations{held.longest};
+      durations.insert_range(held.until_begun);
+      durations.insert_range(held.until_done);
+      for (const Duration duration : durations) by_duration.emplace(duration, &held);
+      for (const Duration duration : held.until_begun)
+        openings_.push_back({{{held.point, duration}}, held.point.job, held.at});
+    }
+    for (const auto& [duration, held] : by_duration) count({{held->point, duration}}, true, held->at);
+  }
+
+  // A fault may only do harm in the order that a hold brings about.
+  void add_faults_to_holds() {
+    for (const HeldMessage& held : holds_) {
+      if (held.until_done.empty() || !result_.breaks.empty()) continue;
+      allow_work(kEventsOfRecoveryPairs / holds_.size());
+      add_each_fault({{held.point, std::ranges::max(held.until_done)}}, held.at);
+    }
+  }
+
   void add_each_fault(const Schedule& first, Time from) {
     const std::vector<Probe> seconds = faults_from(first, from);
     // A client retry is injected at the job's arrival, and timed to come during the recovery and after it.
@@ -363,7 +392,6 @@ class RecoverySearch {
     result_.add({missed, schedule, {}, is_single});
   }
 
-  using QueueStep = std::pair<std::uint8_t, std::uint8_t>;
   // Faults that may bring two handlers of the job together from that time on.
   struct Opening {
     Schedule schedule;
@@ -376,11 +404,12 @@ class RecoverySearch {
   FailingSteps failing_;
   FaultMenu menu_;
   ForcedJudge judge_;
-  std::set<QueueStep> usual_steps_;  // that a run without faults reaches
+  std::set<MessageStep> usual_steps_;  // that a run without faults reaches
   Simulation simulation_;
   std::vector<JobId> jobs_;
   std::map<JobId, Probe> repeats_;
   std::vector<Opening> openings_;
+  std::vector<HeldMessage> holds_;
   std::vector<FaultPoint> points_;
   std::uint64_t most_work_ = 0;  // for the pairs of the present first fault
   std::uint64_t work_ = 0;       // events outside the judge
@@ -412,7 +441,7 @@ void prefer_short_pauses(SearchResult& result, const Board& board, const std::ve
 
 bool has_recovery(const Variant& variant) {
   return failing_steps_of(variant) != FailingSteps::none || has_periodic_work(variant.board) ||
-         Conflicts(variant.board).has_rivals();
+         variant.board.has_services || Conflicts(variant.board).has_rivals();
 }
 
 SearchResult search_recovery(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,

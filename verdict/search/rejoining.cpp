@@ -40,7 +40,7 @@ std::uint64_t digest_of_jobs(const State& state, Time since) {
   for (const UndoRow& row : state.undos) add_to_digest(digest, row.cancelled, row.surplus);
   for (const MessageRow& row : state.messages) {
     if (row.state <= MessageState::unsettled)
-      add_to_digest(digest, row.job, row.queue, row.state, row.deliveries);
+      add_to_digest(digest, row.job, row.queue, row.route, row.state, row.deliveries);
   }
   return digest;
 }
@@ -52,7 +52,7 @@ bool are_jobs_separate(const Board& board) {
   };
   return board.faults.empty() && board.until == kEndless && !board.has_entities && !board.has_tag_keys &&
          !board.has_blocking_client && !board.has_statuses && board.positions == 0 &&
-         std::none_of(board.parts.begin(), board.parts.end(), looks_alike);
+         board.longest_delay == 0s && std::none_of(board.parts.begin(), board.parts.end(), looks_alike);
 }
 
 }  // namespace

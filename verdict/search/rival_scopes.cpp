@@ -18,13 +18,13 @@ struct Access {
 };
 
 bool accesses_entity(const Board& board, const FaultPoint& point) {
-  const BoardStep& step = board.parts[point.place].steps[point.step];
+  const BoardStep& step = board.step_at(point);
   return step.key == KeyOf::entity || step.sets || step.role == StepRole::reads ||
          step.role == StepRole::fetches ||
          (has_effect(step.role) && has_total(board, point.job, step.effect));
 }
 
-// What a producer's first job does if it has the board to itself.
+// What the first job of each case of a producer does if these jobs have the board to themselves.
 struct Rival {
   PartId producer;
   std::vector<Access> accesses{};
@@ -37,21 +37,24 @@ Rival observe_rival(const Variant& variant, PartId producer, std::uint64_t seed)
       variant_in(variant, {.traffic = Scope::Traffic::at_once, .jobs = 1, .first = producer});
   if (!alone) return rival;
   const Board& board = alone->board;
-  const JobId job = board.parts[index(producer)].first_job;
+  const auto is_own = [&](JobId job) { return &board.users_of(job) == &board.parts[index(producer)]; };
   Simulation simulation(board);
   simulation.reset({.seed = seed, .keep = Keep::trace, .event_limit = usual_run_length(board)});
   std::vector<FaultPoint> points;
   simulation.watch(&points, only(Question::pausing));
   for (; simulation.step(); points.clear()) {
     for (const FaultPoint& point : points) {
-      if (point.job != job || point.copy > 1 || point.number > 1 || !accesses_entity(board, point)) continue;
-      const auto is_same_handler = [&point](const Access& each) { return each.point.queue == point.queue; };
+      if (!is_own(point.job) || point.copy > 1 || point.number > 1 || !accesses_entity(board, point))
+        continue;
+      const auto is_same_handler = [&](const Access& each) {
+        return board.subscriber_at(each.point) == board.subscriber_at(point);
+      };
       rival.accesses.push_back({point, simulation.now(),
                                 std::none_of(rival.accesses.begin(), rival.accesses.end(), is_same_handler)});
     }
   }
   for (const Entry& entry : simulation.trace()) {
-    const bool is_first_fetch = entry.what == What::fetched && entry.job == job && entry.delivery == 1 &&
+    const bool is_first_fetch = entry.what == What::fetched && is_own(entry.job) && entry.delivery == 1 &&
                                 simulation.state().messages[index(entry.message)].copy == 1;
     if (is_first_fetch) rival.fetches.push_back(entry.at);
   }

@@ -12,6 +12,7 @@
 #include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/report.hpp"
+#include "verdict/baseline/effect_search.hpp"
 #include "verdict/repair/advice_ledger.hpp"
 
 namespace ackboard {
@@ -90,6 +91,7 @@ void search_variant(VariantSearch& one, const SearchOptions& options) {
   std::stable_sort(one.broken.begin(), one.broken.end(), [](const BrokenGoal& left, const BrokenGoal& right) {
     return rank_of(left) < rank_of(right);
   });
+  search_each_effect(one, options);
 }
 
 // Of `all` that the variants share: how many the next one may have when so many are `used`. What one does not
@@ -117,7 +119,7 @@ void take_part(SearchParts& parts, std::size_t variant, const Board& board, Sear
   options.learned = &parts.learned[variant];
   if (parts.reached.size() <= variant) parts.reached.resize(variant + 1);
   if (!is_alike || parts.reached[variant] == nullptr)
-    parts.reached[variant] = std::make_unique<ReachLog>(board.parts.size());
+    parts.reached[variant] = std::make_unique<ReachLog>(board);
   options.reached = parts.reached[variant].get();
 }
 

@@ -54,6 +54,8 @@ struct VariantSearch : JudgedSearch {
   std::vector<BrokenGoal> broken{};  // result.breaks, and other goals of later_failures, explained
   std::optional<FixAdvice> fix{};
   std::shared_ptr<const Variant> with_own_faults{};  // null unless the search has left some out
+  std::vector<BrokenGoal> harmed_effects{};          // see search_each_effect(); their `variant` is null
+  std::uint32_t faults_for_effects = 0;  // the most faults with which those were searched; 0: they were not
 
   // Whether it has a counterexample that decides the status.
   [[nodiscard]] bool fails() const { return !broken.empty() && !stated->is_for_comparison; }

@@ -9,6 +9,7 @@
 #include "io/document/patch.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
+#include "sim/search/probes.hpp"
 #include "sim/search/run_judge.hpp"
 #include "verdict/search/phases.hpp"
 
@@ -20,6 +21,43 @@ constexpr std::uint64_t kMostWorkOfAllJobs = 40'000'000;
 constexpr std::uint64_t kSingleFaultsOfFirstJobs = 400;
 constexpr std::uint32_t kMostJobsOfEndlessRun = 200;
 constexpr Duration kLongAfterBurst = 1h;
+
+std::uint32_t cases_of(const Part& producer) {
+  return std::max(static_cast<std::uint32_t>(producer.cases.size()), 1U);
+}
+
+bool case_applies(const EndRules& rules, std::size_t effect) {
+  return rules.reachable[effect] && (!rules.spared[effect] || rules.undone[effect]);
+}
+
+// How many of the producer's cases change a total. A producer without cases counts as one that does.
+std::int64_t cases_with_total(const Board& board, const Part& producer) {
+  if (producer.cases.empty()) return 1;
+  const JobGroup& group = board.groups[index(producer.group)];
+  const auto changes_total = [&group](const EndRules& rules) {
+    for (std::size_t at = 0; at < group.effects.size(); ++at) {
+      if (group.effects[at].has_total && case_applies(rules, at)) return true;
+    }
+    return false;
+  };
+  return std::ranges::count_if(
+      std::span(group.end_rules).subspan(producer.first_rules, producer.cases.size()), changes_total);
+}
+
+// How often the jobs of that producer apply the effect if each does so once. An empty name means all effects.
+std::int64_t effects_once_each(const Board& board, const Part& producer, std::string_view name) {
+  const JobGroup& group = board.groups[index(producer.group)];
+  const std::uint32_t cases = cases_of(producer);
+  std::int64_t sum = 0;
+  for (std::uint32_t job_case = 0; job_case < cases; ++job_case) {
+    const EndRules& rules = group.end_rules[producer.first_rules + job_case];
+    for (std::size_t at = 0; at < group.effects.size(); ++at) {
+      if (case_applies(rules, at) && (name.empty() || name == group.effects[at].name))
+        sum += (producer.jobs + cases - 1 - job_case) / cases;
+    }
+  }
+  return sum;
+}
 
 // Keeps the goals on order, and the upper bounds on harm: fewer jobs cannot excuse more harm.
 void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
@@ -38,9 +76,7 @@ void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
     const std::string duplicates = "duplicates" + name.substr(std::string_view("effects").size());
     std::int64_t once_each = 0;
     for (const Part& part : variant.board.parts) {
-      if (part.jobs == 0) continue;
-      for (const Effect& effect : variant.board.effects_of(part))
-        once_each += measure.effect.empty() || measure.effect == effect.name ? part.jobs : 0;
+      if (part.jobs > 0) once_each += effects_once_each(variant.board, part, measure.effect);
     }
     if (goals.find(duplicates) == nullptr)
       set_member(goals, duplicates, string_node(goal.met_by(once_each + 1) ? "any" : "none"));
@@ -52,18 +88,19 @@ bool is_in_burst(Scope scope, PartId producer) {
 }
 
 // One producer can be both the first and the second.
-std::vector<Duration> arrivals_in(Scope scope, PartId producer) {
-  if (!is_in_burst(scope, producer)) return {scope.lead + kLongAfterBurst};
+std::vector<Duration> arrivals_in(const Board& board, Scope scope, PartId producer) {
+  const std::size_t cases = cases_of(board.parts[index(producer)]);
   std::vector<Duration> arrivals;
-  if (scope.first == kNoPart || producer == scope.first) arrivals.assign(scope.jobs, 0s);
-  if (producer == scope.second) arrivals.insert(arrivals.end(), scope.jobs, scope.lead);
+  if (!is_in_burst(scope, producer)) arrivals.assign(cases, scope.lead + kLongAfterBurst);
+  if (scope.first == kNoPart || producer == scope.first) arrivals.assign(scope.jobs * cases, 0s);
+  if (producer == scope.second) arrivals.insert(arrivals.end(), scope.jobs * cases, scope.lead);
   return arrivals;
 }
 
 // Returns the producer's new number of jobs.
 std::uint32_t make_burst(const Board& board, const Part& part, Scope scope, Node& users) {
   const PartId id{part.first_replica};
-  const std::vector<Duration> arrivals = arrivals_in(scope, id);
+  const std::vector<Duration> arrivals = arrivals_in(board, scope, id);
   const auto jobs = static_cast<std::uint32_t>(arrivals.size());
   Node times = empty_node(Node::Kind::array);
   for (const Duration arrival : arrivals) times.items.push_back(string_node(exact_text(arrival)));
@@ -81,9 +118,10 @@ std::uint32_t make_burst(const Board& board, const Part& part, Scope scope, Node
 void move_first_jobs(const Board& board, Duration arrival, Node& document) {
   const Duration shift = arrival - first_arrival(board);
   for (const Part& part : board.parts) {
-    if (part.role != Role::publisher) continue;
+    if (part.role != Role::publisher || part.follows != kNoPart) continue;
     Node times = empty_node(Node::Kind::array);
-    times.items.push_back(string_node(exact_text(first_arrival(part) + shift)));
+    for (std::uint32_t job = 0; job < cases_of(part); ++job)
+      times.items.push_back(string_node(exact_text(first_arrival(part) + shift)));
     set_member(object_at(object_at(document, "board"), part.drafted), "arrivals", std::move(times));
   }
   // A job that misses a tick needs one more period.
@@ -95,10 +133,8 @@ void move_first_jobs(const Board& board, Duration arrival, Node& document) {
 }  // namespace
 
 bool tests_enough(const Board& board) {
-  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
-    return std::any_of(part.steps.begin(), part.steps.end(),
-                       [](const BoardStep& step) { return step.condition.on == Condition::On::enough; });
-  });
+  return std::ranges::any_of(
+      board.all_steps(), [](const BoardStep& step) { return step.condition.on == Condition::On::enough; });
 }
 
 // A burst has enough for all its debits but one, so that a handler cannot pass by never testing the minimum.
@@ -110,7 +146,8 @@ std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scop
     const Part& users = board.parts[index(id)];
     const std::int64_t debit = -users.amount;
     if (debit <= 0 || !is_in_burst(scope, id)) continue;
-    in_burst += debit * std::ssize(arrivals_in(scope, id));
+    in_burst +=
+        debit * std::ssize(arrivals_in(board, scope, id)) / cases_of(users) * cases_with_total(board, users);
     smallest = std::min(smallest, debit);
     largest = std::max(largest, debit);
   }
@@ -126,10 +163,10 @@ std::optional<Variant> variant_in(const Variant& variant, Scope scope) {
   Variant derived = variant;
   std::int64_t jobs = 0;
   for (const Part& part : variant.board.parts) {
-    if (part.role != Role::publisher) continue;
+    if (part.role != Role::publisher || part.follows != kNoPart) continue;
     Node& users = object_at(object_at(derived.document, "board"), part.drafted);
     limit_jobs(users, scope.jobs);
-    jobs += is_burst ? make_burst(variant.board, part, scope, users) : std::min(part.jobs, scope.jobs);
+    jobs += is_burst ? make_burst(variant.board, part, scope, users) : first_jobs_of(part, scope.jobs);
   }
   if (Node* goals = derived.document.find("goals")) keep_goals_on_outcomes(variant, *goals);
   if (is_burst) set_member(derived.document, "until", {});
@@ -141,8 +178,9 @@ std::optional<Variant> variant_in(const Variant& variant, Scope scope) {
 }
 
 Scope scope_of_first(const Board& board, std::uint32_t jobs) {
-  const bool has_more = std::any_of(board.parts.begin(), board.parts.end(),
-                                    [jobs](const Part& part) { return part.jobs > jobs; });
+  const bool has_more = std::any_of(board.parts.begin(), board.parts.end(), [jobs](const Part& part) {
+    return part.jobs > first_jobs_of(part, jobs);
+  });
   return has_more ? Scope{Scope::Traffic::first_jobs, jobs} : Scope{};
 }
 
@@ -153,8 +191,7 @@ SearchSize size_of_search(const Variant& variant, SearchOptions options) {
   // A run that never finishes gets faults only in its first stretch.
   SearchSize size{singles.value_or(usual_run_length(board)), usual_run_length(board), !singles};
   if (singles) size.events = Simulation(board).run({.seed = options.seed}).counters.events;
-  const auto producers = static_cast<std::uint64_t>(
-      std::count_if(board.parts.begin(), board.parts.end(), [](const Part& part) { return part.jobs > 0; }));
+  const std::uint64_t producers = first_jobs(board, 1).size();
   const std::uint64_t jobs = kSingleFaultsOfFirstJobs * board.jobs / (producers * size.single_faults + 1);
   size.first = scope_of_first(board, static_cast<std::uint32_t>(std::clamp<std::uint64_t>(jobs, 2, 20)));
   size.is_large = !options.tries_all_jobs && (singles ? *singles > kMostWorkOfAllJobs / (size.events + 1)
@@ -170,10 +207,13 @@ SearchSize size_of_search(const Variant& variant, SearchOptions options) {
 
 std::string scope_words(Scope scope, const Board& board) {
   const auto jobs_of = [&](PartId id) {
-    return counted(scope.jobs, "job") + " of `" + board.parts[index(id)].drafted + '`';
+    const Part& producer = board.parts[index(id)];
+    return counted(std::uint64_t{scope.jobs} * cases_of(producer), "job") + " of `" + producer.drafted + '`';
   };
   if (scope.second != kNoPart && scope.second == scope.first)
-    return "2 jobs of one entity, " + exact_text(scope.lead) + " apart";
+    return (board.parts[index(scope.first)].cases.empty() ? "2 jobs of one entity, "
+                                                          : "2 jobs of each case of one entity, ") +
+           exact_text(scope.lead) + " apart";
   if (scope.second != kNoPart)
     return jobs_of(scope.first) + " and, " + exact_text(scope.lead) + " later, " + jobs_of(scope.second);
   if (scope.first != kNoPart) return jobs_of(scope.first) + " at once";

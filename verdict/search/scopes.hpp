@@ -16,7 +16,7 @@ inline constexpr std::uint64_t kMostSchedulesInFull = 1'000'000;
 struct Scope {
   enum class Traffic : std::uint8_t { file, first_jobs, at_once };
   Traffic traffic = Traffic::file;
-  std::uint32_t jobs = 0;  // of each producer
+  std::uint32_t jobs = 0;  // of each producer and case
   // If `first` is set, only these producers have their jobs at once. Each other one has one job, much later.
   PartId first = kNoPart, second = kNoPart;
   Duration lead{};            // by which the jobs of `first` arrive before those of `second`
@@ -38,7 +38,7 @@ bool tests_enough(const Board& board);
 // The opening of the group's totals in a scope with jobs at once.
 std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scope scope);
 
-// The file's scope if no producer has more jobs than that.
+// The file's scope if no producer has more jobs of a case than that.
 Scope scope_of_first(const Board& board, std::uint32_t jobs);
 
 struct SearchSize {

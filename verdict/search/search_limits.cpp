@@ -104,11 +104,10 @@ std::string unforced_faults_of_search(const Board& board) {
   const auto is_at_service = [&board](const Effect& effect) {
     return effect.holder != kNoPart && board.parts[index(effect.holder)].role == Role::called;
   };
-  const auto has_saga = [&](const Part& broker) {
-    return broker.effects.size() > 1 &&
-           std::any_of(broker.effects.begin(), broker.effects.end(), is_at_service);
+  const auto has_saga = [&](const JobGroup& group) {
+    return group.effects.size() > 1 && std::ranges::any_of(group.effects, is_at_service);
   };
-  if (std::none_of(board.parts.begin(), board.parts.end(), has_saga)) return {};
+  if (std::ranges::none_of(board.groups, has_saga)) return {};
   return R"(No step failed for good, as a declined card does, which can leave a job half done. To check that, list the allowed end states under "outcomes".)";
 }
 

@@ -54,18 +54,22 @@ std::string fingerprint_of(const VariantSearch& variant, const SearchOptions& op
 }
 
 Json reach_json(const Reach& reach) {
-  Json parts = Json::array();
-  for (const Reach::OfPart& each : reach.parts)
-    parts.push_back({each.begun, each.diverted, each.had_candidate, each.has_selected});
-  return {{"parts", std::move(parts)}, {"outcomes", reach.outcomes}, {"cut_off_job", reach.has_cut_off_job}};
+  Json handlers = Json::array(), parts = Json::array();
+  for (const Reach::OfHandler& each : reach.handlers) handlers.push_back({each.begun, each.diverted});
+  for (const Reach::OfScheduler& each : reach.parts) parts.push_back({each.had_candidate, each.has_selected});
+  return {{"handlers", std::move(handlers)},
+          {"parts", std::move(parts)},
+          {"outcomes", reach.outcomes},
+          {"cut_off_job", reach.has_cut_off_job}};
 }
 
 void add_reach(const Json& json, std::unique_ptr<ReachLog>& log) {
-  Reach reach{{}, json.at("outcomes").get<std::uint64_t>(), json.at("cut_off_job").get<bool>()};
+  Reach reach{{}, {}, json.at("outcomes").get<std::uint64_t>(), json.at("cut_off_job").get<bool>()};
+  for (const Json& each : json.at("handlers"))
+    reach.handlers.push_back({each.at(0).get<std::uint32_t>(), each.at(1).get<std::uint32_t>()});
   for (const Json& each : json.at("parts"))
-    reach.parts.push_back({each.at(0).get<std::uint32_t>(), each.at(1).get<std::uint32_t>(),
-                           each.at(2).get<bool>(), each.at(3).get<bool>()});
-  if (log == nullptr) log = std::make_unique<ReachLog>(reach.parts.size());
+    reach.parts.push_back({each.at(0).get<bool>(), each.at(1).get<bool>()});
+  if (log == nullptr) log = std::make_unique<ReachLog>();
   log->add(reach);
 }
 
@@ -147,13 +151,11 @@ std::expected<void, std::string> read_part_file(std::string_view text, PartFile&
       result = std::unexpected("comes from a build that simulates differently than that of the first shard");
     if (parts.states.fingerprints.size() <= at)
       parts.states.fingerprints.push_back(number_of(variant["fingerprint"].get<std::string>()).value_or(0));
-    // An older shard does not say what its runs have reached, so the merge runs them again.
-    const bool has_reach = variant.contains("reached");
     parts.states.reached.resize(parts.states.given.size());
-    if (has_reach) add_reach(variant["reached"], parts.states.reached[at]);
+    add_reach(variant.at("reached"), parts.states.reached[at]);
     for (std::size_t left = variant["states"].get<std::size_t>(); left > 0 && result; --left) {
       const std::optional<KnownState> state = state_of(take_line(text));
-      if (state && has_reach) parts.states.given[at]->insert(state->hash, state->missed);
+      if (state) parts.states.given[at]->insert(state->hash, state->missed);
       if (!state) result = std::unexpected("has an invalid line");
     }
   }

@@ -11,6 +11,7 @@
 #include "explain/diagram/prose.hpp"
 #include "gui/logic/board_link.hpp"
 #include "io/edit/line_diff.hpp"
+#include "io/edit/repaired_file.hpp"
 #include "io/files/embedded.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/scenario/overridden.hpp"
@@ -23,7 +24,6 @@
 #include "report/text/fix_text.hpp"
 #include "verdict/run/run_words.hpp"
 #include "verdict/search/search_words.hpp"
-#include "io/edit/repaired_file.hpp"
 
 namespace ackboard {
 namespace {
@@ -46,9 +46,7 @@ bool expects_failure(const Variant& variant) { return variant.expect_miss || var
 
 Json steps_json(const Board& board) {
   Json steps = Json::object();
-  for (const Part& part : board.parts) {
-    for (const BoardStep& step : part.steps) steps[std::string(step.kind->name)] = step.kind->meaning;
-  }
+  for (const BoardStep& step : board.all_steps()) steps[std::string(step.kind->name)] = step.kind->meaning;
   return steps;
 }
 
@@ -181,7 +179,8 @@ Json templates_result() {
   for (const EmbeddedFile& file : design_files()) {
     const std::vector<Variant> all = read_scenario(file.text, {}).value().variants;
     const auto failing = std::find_if(all.begin(), all.end(), expects_failure);
-    templates[std::string(file.name)] = {{"text", file.text}, {"variant", failing == all.end() ? "" : failing->name}};
+    templates[std::string(file.name)] = {{"text", file.text},
+                                         {"variant", failing == all.end() ? "" : failing->name}};
   }
   return templates;
 }

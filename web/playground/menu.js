@@ -21,6 +21,8 @@ const kTitles = new Map([
   ['celery-redis', 'Celery on Redis with a long task'],
   ['jetstream-workers', 'NATS JetStream workers'],
   ['fan-out-to-two-services', 'Two services with one deduplication table'],
+  ['command-and-reply', 'Two services with a command and a reply'],
+  ['retry-topic', 'Kafka with a delayed retry topic'],
   ['wallet', 'A wallet with concurrent debits'],
   ['order-saga', 'An order saga with a reconciler'],
   ['renewal', 'A subscription renewal with a deadline'],

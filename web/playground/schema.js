@@ -29,11 +29,25 @@ function schemasAt(root, value, path) {
   return schemas;
 }
 
-/** The names of the scenario's own parts that fit there. @param {any} scenario @param {(string | number)[]} path */
+/** Returns the texts that stand under this key, alone or in a list, at any depth. @param {any} value @param {string} key @returns {string[]} */
+function textsUnder(value, key) {
+  if (typeof value !== 'object' || value === null) return [];
+  const own = [value[key]].flat().filter(each => typeof each === 'string');
+  return [...own, ...Object.values(value).flatMap(each => textsUnder(each, key))];
+}
+
+/** The scenario's own names that fit there: parts, topics, handlers or cases. @param {any} scenario @param {(string | number)[]} path */
 function namesAt(scenario, path) {
-  const parts = Object.keys(scenario?.board ?? {}), key = String(path.at(-1));
-  if (key === 'entities') return parts.filter(name => name !== path.at(-2) && typeof scenario.board[name]?.entities === 'number');
-  return ['from', 'to', 'part'].includes(key) ? parts : [];
+  const board = scenario?.board ?? {}, parts = Object.keys(board);
+  const handlers = parts.flatMap(name => Object.keys(board[name]?.handlers ?? {}));
+  const key = String(path.filter(step => typeof step === 'string').at(-1));
+  if (key === 'entities') return parts.filter(name => name !== path.at(-2) && typeof board[name]?.entities === 'number');
+  if (key === 'jobs') return parts.filter(name => name !== path.at(-2) && board[name]?.kind === 'producer' && !parts.includes(board[name].jobs));
+  if (key === 'topic') return [...handlers, ...textsUnder(board, 'topic')].filter(Boolean);
+  if (key === 'if' || key === 'unless') return textsUnder(board, 'cases');
+  if (key === 'handler') return path.includes('board') ? [] : handlers;
+  // In a step, "from" is the guard of a status.
+  return key === 'to' || key === 'part' || (key === 'from' && path.includes('links')) ? parts : [];
 }
 
 /**
@@ -59,5 +73,6 @@ export function choicesAt(root, text, offset) {
     }
   }
   if (!isKey) namesAt(scenario, path).forEach(name => add(name));
+  if (isKey && path.at(-2) === 'handlers') textsUnder(scenario?.board, 'topic').forEach(topic => add(topic));
   return {isKey, choices};
 }

@@ -31,7 +31,7 @@ struct System {
 };
 
 constexpr System kRabbitMq{"RabbitMQ and PostgreSQL",
-                           "Real servers: RabbitMQ 3.10.8 (one node), PostgreSQL 15", true, 189};
+                           "Real servers: RabbitMQ 3.10.8 (one node), PostgreSQL 15", true, 193};
 constexpr System kTotals{"Totals in PostgreSQL", "Real server: 15.18", true, 26};
 constexpr System kJetStream{"NATS JetStream", "Real server: 2.9.10", true, 76};
 constexpr System kRedis{"Redis Streams", "Real server: 7.0.15", true, 35};
@@ -212,6 +212,7 @@ TEST_CASE("each record of a real broker is compared or left out for a reason", "
   for (const std::string& id : measured::ids_of(real_redis::kFile)) stored.insert(id);
   for (const std::string& id : measured::ids_of(real_postgres::kFile)) stored.insert(id);
   for (const std::string& id : measured::ids_of(real_broker::kReplicaCrashesFile)) stored.insert(id);
+  for (const std::string& id : measured::ids_of(real_broker::kTwoQueuesFile)) stored.insert(id);
   CHECK(compared == stored);
   for (const System* system : kSystems) {
     INFO(system->name);

@@ -162,7 +162,7 @@ const PartKind& client_kind() {
     };
     each.on_connection = [](Simulation&, PartId, LinkId, bool, EntryId) {};
     each.on_crash = [](Simulation&, PartId, EntryId) {};
-    each.held = [](Simulation&, PartId) { return kNoRoom; };
+    each.held = [](Simulation&, PartId, LinkId) { return kNoRoom; };
     each.hash_state = do_nothing;
     return each;
   }();

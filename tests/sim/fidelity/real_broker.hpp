@@ -18,8 +18,9 @@ namespace ackboard::real_broker {
 
 using measured::Row;
 
-// tests/recorders/record_replica_crashes.py writes these further recordings.
+// The scripts in tests/recorders write these further recordings.
 inline constexpr const char* kReplicaCrashesFile = "tests/data/real-replica-crashes.json";
+inline constexpr const char* kTwoQueuesFile = "tests/data/real-two-queues.json";
 
 // The row of that id. Fails the test if the file has none.
 Row row(std::string_view id);

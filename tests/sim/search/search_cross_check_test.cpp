@@ -123,6 +123,18 @@ TEST_CASE("on many more random designs the search finds what running every sched
   compare_on_boards(kDesigns + 7, kDesigns + 125);
 }
 
+TEST_CASE("on random services the search finds what running every schedule from the start finds", "[long]") {
+  std::uint64_t singles = 0, pairs = 0;
+  for (std::uint64_t number = 1; number <= 60; number += kOneIn) {
+    BoardDraft draft = random_design(kServices + number);
+    if (number % 3 != 0) draft.faults.clear();
+    singles += std::uint64_t{compare_if_small(draft, 1, 1s)};
+    pairs += std::uint64_t{compare_if_small(draft, 2, 1s)};
+  }
+  CHECK(singles * kOneIn > 30);
+  CHECK((pairs > 0 || kOneIn > 1));
+}
+
 TEST_CASE("a slow step is paired with a crash, and with nothing else") {
   BoardDraft draft = three_parts();
   set(draft.parts[0], "jobs", std::int64_t{2});

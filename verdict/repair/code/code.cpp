@@ -5,8 +5,10 @@
 #include <sstream>
 #include <utility>
 
+#include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/parts/consumer.hpp"
+#include "sim/parts/effect_layout.hpp"
 #include "verdict/repair/kinds/steps.hpp"
 
 namespace ackboard {
@@ -18,11 +20,12 @@ constexpr const char* kFinallyRelease =
 // Writes one step of a handler as the statement or request that it stands for.
 class StepCode {
  public:
-  StepCode(const Board& board, const Part& worker, const BoardStep& step)
+  StepCode(const Board& board, const BoardHandler& handler, const BoardStep& step)
       : board_(board),
-        worker_(worker),
+        handler_(handler),
         step_(step),
-        server_(step.link == kNoLink ? worker : board.parts[index(board.links[index(step.link)].server)]),
+        server_(step.link == kNoLink ? board.part_of(handler)
+                                     : board.parts[index(board.links[index(step.link)].server)]),
         key_(key_names()[static_cast<std::size_t>(step.key)]) {}
 
   [[nodiscard]] std::string text() const {
@@ -52,14 +55,11 @@ class StepCode {
         return "GET <" + server_.drafted +
                ">/<entity>\n  write the state in this response, not the one in the event";
       case StepRole::publishes:
-        return server_.kind->is_transactional
-                   ? "INSERT INTO outbox (key, payload) VALUES (:business_id, :message);"
-                   : "publish the outgoing message";
+        return publish();
       case StepRole::acknowledges:
-        return param_text(board_.parts[index(board_.links[index(worker_.links.front())].server)],
-                          "transactional") == "true"
+        return param_text(board_.parts[index(board_.input_of(handler_).server)], "transactional") == "true"
                    ? "sendOffsetsToTransaction(...), then commitTransaction()"
-                   : product_code(board_, worker_, "ack");
+                   : client_code(board_, board_.part_of(handler_), handler_.inputs, "ack");
       case StepRole::reads:
         return "SELECT \"" + effect_name() + "\" FROM accounts WHERE id = :entity" +
                (step_.locks ? " FOR UPDATE;" : ";");
@@ -84,14 +84,14 @@ class StepCode {
   }
 
   [[nodiscard]] std::string stored_key() const {
-    return (board_.key_spaces[step_.key_space].subscriber > 0 && board_.queues.size() > 1 ? "<consumer>:<"
-                                                                                          : "<") +
+    return (board_.key_spaces[step_.key_space].subscriber > 0 && board_.subscribers.size() > 1
+                ? "<consumer>:<"
+                : "<") +
            key_ + ">";
   }
 
   [[nodiscard]] std::string skip() const {
-    const bool saves =
-        has_step(std::any_cast<const ConsumerParams&>(worker_.params).handler, StepRole::saves);
+    const bool saves = has_step(handler_.stated->handler, StepRole::saves);
     return std::string(step_.is_inside ? "ROLLBACK and " : "") + "skip the job" +
            (saves ? ", unless its result is null" : "");
   }
@@ -99,16 +99,30 @@ class StepCode {
   [[nodiscard]] std::string where() const { return " WHERE consumer = :consumer AND key = :" + key_ + ";"; }
 
   [[nodiscard]] const std::string& effect_name() const {
-    return board_.effects_of(worker_)[step_.effect].name;
+    return board_.effects_of(handler_)[step_.effect].name;
+  }
+
+  [[nodiscard]] std::string publish() const {
+    const HandlerStep& stated = stated_step(handler_, step_).step;
+    const std::string delay = stated.delay ? exact_text(*stated.delay) : "";
+    if (!server_.kind->is_transactional)
+      return "publish the outgoing message" + (stated.topic.empty() ? "" : " to " + stated.topic) +
+             (delay.empty() ? "" : ", with a delay of " + delay);
+    return (stated.topic.empty() ? "INSERT INTO outbox (key, payload) VALUES (:business_id, :message);"
+                                 : "INSERT INTO outbox (key, topic, payload) VALUES (:business_id, '" +
+                                       stated.topic + "', :message);") +
+           (delay.empty() ? "" : "\n  -- the relay publishes it with a delay of " + delay);
   }
 
   [[nodiscard]] std::string condition() const {
     const std::string word = step_.condition.wants ? "only if " : "unless ";
+    if (step_.condition.on == Condition::On::job_case)
+      return word + "the job's case is " + board_.cases[step_.condition.job_case] + ":";
     if (step_.condition.on == Condition::On::redelivered) return word + "the message is redelivered:";
     if (step_.condition.on == Condition::On::enough) return word + effect_name() + " + amount >= minimum:";
     if (step_.condition.on == Condition::On::newer)
       return word + "the conditional write has updated its row:";
-    if (board_.effects_of(worker_)[step_.effect].is_status)
+    if (board_.effects_of(handler_)[step_.effect].is_status)
       return word + "the status is '" + effect_name() + "':";
     return word + "<" + server_.drafted + "> has the " + effect_name() + " of <business_id>:";
   }
@@ -117,12 +131,12 @@ class StepCode {
     const std::string wait = step_.required == BoardStep::kNoRequirement
                                  ? ""
                                  : "-- fail the delivery unless it has its " +
-                                       board_.effects_of(worker_)[step_.required].name + "\n";
+                                       board_.effects_of(handler_)[step_.required].name + "\n";
     const std::string update =
         wait + "UPDATE jobs SET status = '" + effect_name() + "' WHERE id = :business_id";
     std::string guard;
     for (const std::uint8_t status : step_.from)
-      guard += (guard.empty() ? "'" : ", '") + board_.effects_of(worker_)[status].name + "'";
+      guard += (guard.empty() ? "'" : ", '") + board_.effects_of(handler_)[status].name + "'";
     if (guard.empty()) return update + ";";
     return update + " AND status " + (step_.from.size() == 1 ? "= " + guard : "IN (" + guard + ")") +
            ";\n  -- no row updated: " + (step_.is_inside ? "ROLLBACK and " : "") + "skip the job";
@@ -211,17 +225,16 @@ class StepCode {
   }
 
   const Board& board_;
-  const Part& worker_;
+  const BoardHandler& handler_;
   const BoardStep& step_;
   const Part& server_;
   std::string key_;
 };
 
 // If the steps keep their order, this has only those that changed.
-std::string handler_code(const Board& board, const Part& before, const Part& after) {
-  const Handler& old = std::any_cast<const ConsumerParams&>(before.params).handler;
-  const Handler& now = std::any_cast<const ConsumerParams&>(after.params).handler;
-  const bool has_new_database = before.links.size() != after.links.size();
+std::string handler_code(const Board& board, const BoardHandler& before, const BoardHandler& after,
+                         bool has_new_database) {
+  const Handler &old = before.stated->handler, &now = after.stated->handler;
   const bool keeps_order =
       !has_new_database &&
       std::equal(old.steps.begin(), old.steps.end(), now.steps.begin(), now.steps.end(),
@@ -231,38 +244,69 @@ std::string handler_code(const Board& board, const Part& before, const Part& aft
     if (!keeps_order || old.steps[step.stated] != now.steps[step.stated])
       text += StepCode(board, after, step).text() + "\n";
   }
-  if (param_text(before, "on_giving_up") != param_text(after, "on_giving_up")) {
+  if (before.stated->on_giving_up.steps != after.stated->on_giving_up.steps) {
     text += "-- after the last attempt has failed:\n";
     for (const BoardStep& step : std::span(after.steps).subspan(after.handler_steps))
       text += StepCode(board, after, step).text() + "\n";
   }
-  if (text.find("INTO processed") != std::string::npos &&
-      (has_new_database || !has_step(old, StepRole::records)))
-    text.insert(0, std::string("CREATE TABLE processed (consumer text, key text, ") +
-                       (has_step(now, StepRole::saves) ? "result text, " : "") +
-                       "PRIMARY KEY (consumer, key));  -- once\n");
-  return text;
+  if (text.empty() || after.name().empty()) return text;
+  // Each handler has its own keys, so that one event of a job does not suppress the next.
+  return "-- in the handler " + after.name() +
+         (text.contains(":consumer") || text.contains("<consumer>")
+              ? ", whose name is the consumer in its keys:\n"
+              : ":\n") +
+         text;
 }
 
-std::string changed_part_code(const Board& board, const Part& before, const Part& after) {
-  std::string text = after.role == Role::consumer ? handler_code(board, before, after) : "";
+std::string handlers_code(const Board& old_board, const Board& board, const Part& before, const Part& after) {
+  const bool has_new_database = before.links.size() != after.links.size();
+  std::vector<std::string> handlers;
+  bool had_table = false, needs_table = false, saves = false;
+  for (const BoardHandler& now : board.handlers_of(after)) {
+    const BoardHandler& old = old_board.handlers_of(before)[now.ordinal];
+    const bool uses_database =
+        after.handlers == 1 || std::ranges::any_of(now.steps, [&](const BoardStep& step) {
+          return step.link != kNoLink &&
+                 board.parts[index(board.links[index(step.link)].server)].kind->is_transactional;
+        });
+    const std::string text = handler_code(board, old, now, has_new_database && uses_database);
+    if (!text.empty()) handlers.push_back(text);
+    had_table = had_table || has_step(old.stated->handler, StepRole::records);
+    needs_table = needs_table || text.contains("INTO processed");
+    saves = saves || has_step(now.stated->handler, StepRole::saves);
+  }
+  if (!needs_table || (had_table && !has_new_database)) return joined(handlers, "");
+  return std::string("CREATE TABLE processed (consumer text, key text, ") + (saves ? "result text, " : "") +
+         "PRIMARY KEY (consumer, key));  -- once\n" + joined(handlers, "");
+}
+
+std::string changed_part_code(const Board& old_board, const Board& board, const Part& before,
+                              const Part& after) {
+  std::string text = handlers_code(old_board, board, before, after);
+  const bool has_several_handlers = after.handlers > 1 && !text.empty();
+  std::string settings;
   for (const ParamSpec& spec : after.kind->params()) {
     const std::string value = param_text(after, spec.name);
-    if (spec.name == "handler" || spec.type == ParamType::steps || value == param_text(before, spec.name))
+    if (spec.name == "handler" || spec.type == ParamType::steps || spec.type == ParamType::handlers ||
+        value == param_text(before, spec.name))
       continue;
     const std::string code = product_code(board, after, spec.name);
-    text += code.empty() ? std::string(spec.name) + " = " + (value.empty() ? "none" : value) +
-                               " (Ackboard's name for this setting)"
-                         : code;
-    text += '\n';
+    settings += code.empty() ? std::string(spec.name) + " = " + (value.empty() ? "none" : value) +
+                                   " (Ackboard's name for this setting)"
+                             : code;
+    settings += '\n';
   }
-  return text;
+  return text + (has_several_handlers && !settings.empty() ? "-- for all handlers:\n" : "") + settings;
 }
 
-constexpr const char* kRelayCode =
-    "SELECT id, key, payload FROM outbox ORDER BY id;\n"
-    "publish each row, and wait for the broker's confirmation\n"
-    "DELETE FROM outbox WHERE id = :id;";
+std::string relay_code(const Board& board) {
+  const bool has_topics =
+      std::ranges::any_of(board.routes, [](const Route& route) { return !route.topic.empty(); });
+  return std::string("SELECT id, key, ") + (has_topics ? "topic, " : "") +
+         "payload FROM outbox ORDER BY id;\n"
+         "publish each row, and wait for the broker's confirmation\n"
+         "DELETE FROM outbox WHERE id = :id;";
+}
 
 }  // namespace
 
@@ -272,8 +316,8 @@ std::vector<PartCode> repair_code(const Board& before, const Board& after) {
     const Part& part = after.parts[at];
     if (part.first_replica != at || part.role == Role::called) continue;
     const std::optional<PartId> old = before.find_part(part.drafted);
-    std::istringstream text(old ? changed_part_code(after, before.parts[index(*old)], part)
-                            : part.role == Role::relay ? kRelayCode
+    std::istringstream text(old ? changed_part_code(before, after, before.parts[index(*old)], part)
+                            : part.role == Role::relay ? relay_code(after)
                                                        : "");
     PartCode code{part.drafted, {}};
     for (std::string line; std::getline(text, line);) code.lines.push_back(line);

@@ -21,5 +21,8 @@ std::vector<PartCode> repair_code(const Board& before, const Board& after);
 // How the part's product, or that of its broker, spells a parameter or a step. Empty if that is unknown.
 // The result may have several lines.
 std::string product_code(const Board& board, const Part& part, std::string_view name);
+// The same for a client of the brokers behind these links, with one spelling for each product.
+std::string client_code(const Board& board, const Part& part, std::span<const LinkId> links,
+                        std::string_view name);
 
 }  // namespace ackboard

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "io/text/layout.hpp"
 #include "io/text/say.hpp"
 #include "verdict/repair/code/code.hpp"
 #include "verdict/repair/proposals.hpp"
@@ -184,13 +185,7 @@ std::string with_value_of(const Part& part, const ProductSpelling& row) {
                                 std::to_string(time / 1ms), std::to_string(count - 1)});
 }
 
-}  // namespace
-
-std::string product_code(const Board& board, const Part& part, std::string_view name) {
-  // A worker's "survives_crash" is about its own memory, and not about its broker's.
-  const bool is_client =
-      (part.role == Role::consumer || part.role == Role::publisher) && name != "survives_crash";
-  const Part& server = is_client ? board.parts[index(board.links[index(part.links.front())].server)] : part;
+std::string spelling_at(const Part& part, const Part& server, std::string_view name) {
   const std::string redelivery = param_text(server, "redelivery");
   const std::string products[] = {param_text(part, "product"), param_text(server, "product"),
                                   redelivery == "offset" ? "kafka" : redelivery,
@@ -201,6 +196,27 @@ std::string product_code(const Board& board, const Part& part, std::string_view 
       return with_value_of(part, row);
   }
   return {};
+}
+
+}  // namespace
+
+std::string client_code(const Board& board, const Part& part, std::span<const LinkId> links,
+                        std::string_view name) {
+  std::vector<std::string> spellings;
+  for (const LinkId id : links) {
+    const Link& link = board.links[index(id)];
+    // The settings of a client library do not apply to requests.
+    if (link.carries_requests && name != "ack") continue;
+    add_once(spellings, spelling_at(part, board.parts[index(link.server)], name));
+  }
+  return joined(spellings, "\n");
+}
+
+std::string product_code(const Board& board, const Part& part, std::string_view name) {
+  // A worker's "survives_crash" is about its own memory, and not about its broker's.
+  if ((part.role != Role::consumer && part.role != Role::publisher) || name == "survives_crash")
+    return spelling_at(part, part, name);
+  return client_code(board, part, part.role == Role::consumer ? part.input_links() : part.links, name);
 }
 
 }  // namespace ackboard

@@ -45,18 +45,18 @@ void call_at_most_once(Handler& handler, const std::string& called, const std::s
 
 // An idempotency key stops a concurrent copy, and a lookup stops one that comes after the key has expired.
 void propose_lookup(Proposals& proposals, const BoardStep& call) {
-  const StatedStep stated = stated_step(proposals.part(), call);
+  const StatedStep stated = stated_step(proposals.laid_out(), call);
   if (call.undoes || call.key == KeyOf::none || proposals.server_of(call.link).key_lifetime == kEndless)
     return;
-  const std::string& effect = proposals.board().effects_of(proposals.part())[call.effect].name;
+  const std::string& effect = proposals.effects()[call.effect].name;
   const auto look_up = [like = stated.step, effect](Handler& handler) {
     for (HandlerStep& step : handler.steps) {
       if (step.kind == like.kind && step.name == like.name && step.to == like.to && step.undoes.empty() &&
           step.unless.empty())
-        step.unless = effect;
+        step.unless = {effect};
     }
   };
-  proposals.change_list(stated.list(), "lookup of " + effect, kDuplicated, look_up,
+  proposals.change_list(stated.is_giving_up, "lookup of " + effect, kDuplicated, look_up,
                         later("look `{1}` up before the call and skip the call if it exists, because a late "
                               "retry can outlive its idempotency key."),
                         effect);
@@ -74,7 +74,7 @@ void propose_for_calls(Proposals& proposals) {
   proposals.change_handler(
       "call limits", kDuplicated | kUnapplied | kTooSlow, use_default_call_limits,
       later("give a call 3 attempts of 10 s each, so that a slow response still counts."));
-  for (const BoardStep& step : proposals.part().steps) {
+  for (const BoardStep& step : proposals.laid_out().steps) {
     if (step.role != StepRole::calls || step.sets) continue;
     const Part& called = proposals.server_of(step.link);
     if (param_text(called, "idempotency_keys") == "true") {

@@ -27,19 +27,19 @@ void decide_in_transaction(Handler& handler, const HandlerStep& write, const std
   std::vector<HandlerStep>& steps = handler.steps;
   const auto decision = find_same_step(handler, write);
   if (decision == steps.end()) return;
-  decision->unless = rival;
+  decision->unless = {rival};
   const auto border = std::find_if(decision, steps.end(), [](const HandlerStep& step) {
     return step.kind->role == StepRole::opens || step.kind->role == StepRole::closes;
   });
   const bool is_inside = border != steps.end() && border->kind->role == StepRole::closes;
   for (auto step = decision + 1; step != steps.end(); ++step) {
     const bool is_guarded =
-        !step->unless.empty() || (!step->if_true.empty() && step->if_true != step->undoes);
+        !step->unless.empty() || (!step->if_true.empty() && step->if_true != only(step->undoes));
     if (is_guarded || !changes_something(*step)) continue;
     if (step->undoes.empty() && !(is_inside && step < border)) {
-      step->if_true = own;
+      step->if_true = {own};
     } else {
-      step->unless = rival;
+      step->unless = {rival};
     }
   }
   if (is_inside) return;
@@ -54,8 +54,8 @@ class StepConditions {
       : proposals_(proposals),
         stated_(stated),
         step_(stated.step),
-        is_recovery_(is_recovery_list(proposals, stated.list())),
-        own_(has_effect(step_.kind->role) ? effect_of_step(proposals.board(), proposals.part(), step_)
+        is_recovery_(is_recovery_list(proposals, stated.is_giving_up)),
+        own_(has_effect(step_.kind->role) ? effect_of_step(proposals.board(), proposals.laid_out(), step_)
                                           : Effect{std::string(step_.kind->name), {}}) {}
 
   void propose_with(const Effect& other) {
@@ -70,7 +70,7 @@ class StepConditions {
             say("do `{1}` only if `{2}` stands, so that no job gets it alone.", {own_.name, other.name}),
             other.name);
     if (!is_rival || step_.kind->role != StepRole::applies || other.holder != own_.holder ||
-        (!step_.unless.empty() && step_.unless != other.name))
+        (!step_.unless.empty() && step_.unless != only(other.name)))
       return;
     offer("decide",
           say("write `{1}` in a transaction unless `{2}` stands, and let the later steps depend on that, so "
@@ -83,9 +83,9 @@ class StepConditions {
 
   // A step that follows a test of `enough` usually belongs to one of its branches.
   void propose_branches() {
-    const std::span<const HandlerStep> steps = proposals_.steps_in(stated_.list()).steps;
+    const std::span<const HandlerStep> steps = proposals_.steps_in(stated_.is_giving_up).steps;
     const auto tests = [](const HandlerStep& step) {
-      return step.if_true == kEnough || step.unless == kEnough;
+      return step.runs_if(kEnough) || step.runs_unless(kEnough);
     };
     if (!step_.if_true.empty() || !step_.unless.empty() || std::none_of(steps.begin(), steps.end(), tests))
       return;
@@ -97,24 +97,24 @@ class StepConditions {
 
  private:
   [[nodiscard]] bool may_be_skipped_before(const std::string& name) const {
-    const auto earlier = std::span(proposals_.steps_in(stated_.list()).steps).first(stated_.place);
+    const auto earlier = std::span(proposals_.steps_in(stated_.is_giving_up).steps).first(stated_.place);
     return std::any_of(earlier.begin(), earlier.end(), [&](const HandlerStep& step) {
       return has_effect(step.kind->role) && !(step.if_true.empty() && step.unless.empty()) &&
-             effect_of_step(proposals_.board(), proposals_.part(), step).name == name;
+             effect_of_step(proposals_.board(), proposals_.laid_out(), step).name == name;
     });
   }
 
-  void guard(std::string HandlerStep::*condition, const char* topic, const std::string& reason,
+  void guard(std::vector<std::string> HandlerStep::*condition, const char* topic, const std::string& reason,
              const std::string& name) {
     offer(topic, reason, [step = step_, condition, name](Handler& handler) {
       if (const auto found = find_same_step(handler, step); found != handler.steps.end())
-        (*found).*condition = name;
+        (*found).*condition = {name};
     });
   }
 
   void offer(const char* topic, const std::string& reason, std::function<void(Handler&)> change) {
-    Remedy* remedy = proposals_.change_list(stated_.list(), own_.name + " " + topic, kUnapplied | kDuplicated,
-                                            std::move(change), "{1}", reason);
+    Remedy* remedy = proposals_.change_list(stated_.is_giving_up, own_.name + " " + topic,
+                                            kUnapplied | kDuplicated, std::move(change), "{1}", reason);
     if (remedy != nullptr) remedy->may_lose = true;
   }
 
@@ -129,11 +129,11 @@ class StepConditions {
 
 // recovery.cpp has the conditions of undos.
 void propose_conditions(Proposals& proposals) {
-  for (const StatedStep& stated : stated_steps(proposals.part())) {
+  for (const StatedStep& stated : stated_steps(proposals.laid_out())) {
     if (!changes_something(stated.step) || !stated.step.undoes.empty() || stated.step.kind->sets_status)
       continue;
     StepConditions conditions(proposals, stated);
-    for (const Effect& other : proposals.board().effects_of(proposals.part())) conditions.propose_with(other);
+    for (const Effect& other : proposals.effects()) conditions.propose_with(other);
     if (!proposals.board().outcomes.empty()) conditions.propose_branches();
   }
 }

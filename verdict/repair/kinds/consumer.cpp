@@ -74,14 +74,30 @@ constexpr Tuning kWithOffsets[] = {
      later("raise the <poll timeout> to {1}, so that a slow handler keeps its partitions.")},
 };
 
+// One link from each broker that the consumer reads. The settings of a client do not apply to requests.
+std::vector<const Link*> links_from_brokers(const Proposals& proposals) {
+  std::vector<const Link*> links;
+  for (const LinkId id : proposals.part().input_links()) {
+    const Link& link = proposals.board().links[index(id)];
+    if (!link.carries_requests && !std::ranges::contains(links, link.server, &Link::server))
+      links.push_back(&link);
+  }
+  return links;
+}
+
 // The lease grows with the timeout, because AWS requires that and advises six times as much.
 void propose_timeout(Proposals& proposals, const ConsumerParams& params, Duration timeout) {
   constexpr Duration kLongestLambdaTimeout = 30min;
   if (params.runtime) timeout = std::min(timeout, kLongestLambdaTimeout);
   if (timeout <= params.timeout) return;
-  const Part& broker = proposals.server_of(proposals.part().links.front());
-  const bool outlasts_lease = broker.queue_kind->is_timed() && !broker.queue_kind->is_sender &&
-                              timeout > std::any_cast<const BrokerParams&>(broker.params).lease;
+  std::vector<std::string> outlasted;
+  for (const Link* link : links_from_brokers(proposals)) {
+    const Part& broker = proposals.board().parts[index(link->server)];
+    if (broker.queue_kind->is_timed() && !broker.queue_kind->is_sender &&
+        timeout > std::any_cast<const BrokerParams&>(broker.params).lease)
+      outlasted.push_back(broker.drafted);
+  }
+  const bool outlasts_lease = !outlasted.empty();
   const char* reason = outlasts_lease
                            ? later(
                                  "raise the timeout to {1} and the <lease> to six times that, so that a full "
@@ -90,16 +106,18 @@ void propose_timeout(Proposals& proposals, const ConsumerParams& params, Duratio
   Remedy& remedy = proposals.add("timeout", kAnyHarm | kTooSlow, reason, exact_text(timeout));
   remedy.settings = {{"timeout", exact_text(timeout)}};
   if (!outlasts_lease) return;
-  remedy.change_structure = [name = broker.drafted, lease = exact_text(6 * timeout)](Node& document) {
-    std::ignore = set_path(*document.find("board")->find(name), "lease", string_node(lease));
+  remedy.change_structure = [outlasted, lease = exact_text(6 * timeout)](Node& document) {
+    for (const std::string& name : outlasted)
+      std::ignore = set_path(*document.find("board")->find(name), "lease", string_node(lease));
   };
 }
 
-void propose_failure_policy(Proposals& proposals, const ConsumerParams& params, const Part& broker) {
+void propose_failure_policy(Proposals& proposals, const ConsumerParams& params, const Link& link) {
+  const Part& broker = proposals.board().parts[index(link.server)];
   const auto& queue = std::any_cast<const BrokerParams&>(broker.params);
-  const OnFailure on_failure = params.states_on_failure || !queue.product
-                                   ? params.on_failure
-                                   : usual_on_failure(*queue.product).value_or(params.on_failure);
+  const OnFailure own = link.settings.on_failure;
+  const OnFailure on_failure =
+      params.states_on_failure || !queue.product ? own : usual_on_failure(*queue.product).value_or(own);
   if (on_failure != OnFailure::requeue) {
     const char* reason = broker.queue_kind->is_sender
                              ? later("return 5xx when the handler fails, so that the sender retries.")
@@ -140,11 +158,13 @@ void propose_renewal(Proposals& proposals, const ConsumerParams& params, const B
 
 void propose_for_consumer(Proposals& proposals) {
   const auto& params = std::any_cast<const ConsumerParams&>(proposals.part().params);
-  const Part& broker = proposals.server_of(proposals.part().links.front());
-  propose_failure_policy(proposals, params, broker);
-  if (broker.queue_kind->has_positions) proposals.tune(kWithOffsets);
-  if (broker.queue_kind->is_timed() && !broker.queue_kind->is_sender)
-    propose_renewal(proposals, params, std::any_cast<const BrokerParams&>(broker.params));
+  for (const Link* link : links_from_brokers(proposals)) {
+    const Part& broker = proposals.board().parts[index(link->server)];
+    propose_failure_policy(proposals, params, *link);
+    if (broker.queue_kind->has_positions) proposals.tune(kWithOffsets);
+    if (broker.queue_kind->is_timed() && !broker.queue_kind->is_sender)
+      propose_renewal(proposals, params, std::any_cast<const BrokerParams&>(broker.params));
+  }
   if (params.lists_failures && params.rest_of_batch != RestOfBatch::report) {
     proposals.set("rest_of_batch", "report",
                   params.rest_of_batch == RestOfBatch::omit ? kAnyHarm : kReordered,
@@ -169,7 +189,7 @@ void propose_for_consumer(Proposals& proposals) {
 void propose_for_full_batch(Proposals& proposals) {
   const auto& params = std::any_cast<const ConsumerParams&>(proposals.part().params);
   Duration each{};
-  for (const BoardStep& step : proposals.part().steps) {
+  for (const BoardStep& step : proposals.laid_out().steps) {
     each = sum_of(each, step.takes.mean);
     if (step.role != StepRole::calls) continue;
     const Part& called = proposals.server_of(step.link);

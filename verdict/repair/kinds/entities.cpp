@@ -36,8 +36,8 @@ void fetch_before_writes(Handler& handler) {
 void call_only_if_newer(Handler& handler) {
   bool has_compared = false;
   for (HandlerStep& step : handler.steps) {
-    if (has_compared && sets_at_service(step) && step.if_true.empty() && step.unless != kNewer)
-      step.if_true = kNewer;
+    if (has_compared && sets_at_service(step) && step.if_true.empty() && !step.runs_unless(kNewer))
+      step.if_true = only(kNewer);
     has_compared = has_compared || step.only_if_newer;
   }
 }

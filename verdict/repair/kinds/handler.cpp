@@ -5,6 +5,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
+#include "sim/parts/effect_layout.hpp"
 #include "verdict/repair/kinds/all.hpp"
 #include "verdict/repair/kinds/steps.hpp"
 
@@ -52,7 +53,7 @@ void check_then_record(Handler& handler) {
 // Says what use_one_transaction() changes in this handler.
 const char* one_transaction_words(const Proposals& proposals) {
   bool is_committed = false, has_late_outbox = false;
-  for (const BoardStep& step : proposals.part().steps) {
+  for (const BoardStep& step : proposals.laid_out().steps) {
     is_committed = is_committed || step.role == StepRole::closes;
     if (!is_committed || step.role != StepRole::publishes || step.link == kNoLink) continue;
     if (proposals.server_of(step.link).role == Role::broker)
@@ -74,12 +75,10 @@ const char* one_transaction_words(const Proposals& proposals) {
 std::string calls_after_commit(const Proposals& proposals) {
   std::vector<std::string> names;
   bool is_committed = false;
-  for (const BoardStep& step : proposals.part().handler()) {
+  for (const BoardStep& step : proposals.laid_out().handler()) {
     is_committed = is_committed || step.role == StepRole::closes;
     if (!is_committed || step.role != StepRole::calls) continue;
-    add_once(names, step.undoes
-                        ? "`call`"
-                        : '`' + proposals.board().effects_of(proposals.part())[step.effect].name + '`');
+    add_once(names, step.undoes ? "`call`" : '`' + proposals.effects()[step.effect].name + '`');
   }
   return listed(names);
 }
@@ -87,11 +86,11 @@ std::string calls_after_commit(const Proposals& proposals) {
 // Whether the handler already commits its key and all its writes together, and acknowledges last.
 bool has_one_transaction(const Proposals& proposals) {
   bool is_committed = false;
-  for (const BoardStep& step : proposals.part().handler()) {
+  for (const BoardStep& step : proposals.laid_out().handler()) {
     const bool writes = step.role == StepRole::records || step.role == StepRole::applies;
     if ((writes && !step.is_inside) || (is_committed && (writes || step.role == StepRole::publishes)))
       return false;
-    if (step.role == StepRole::acknowledges && &step != &proposals.part().handler().back()) return false;
+    if (step.role == StepRole::acknowledges && &step != &proposals.laid_out().handler().back()) return false;
     is_committed = is_committed || step.role == StepRole::closes;
   }
   return has_step(proposals.handler(), StepRole::records);
@@ -141,12 +140,28 @@ void retry_if_missing(Handler& handler) {
   }
 }
 
-}  // namespace
+// A key helps only if every call for its effect sends it, also the one in the handler of a retry topic.
+std::vector<const BoardHandler*> handlers_with_same_calls(const Board& board, const BoardHandler& handler) {
+  if (!board.has_services) return {&handler};
+  const auto is_shared = [&](const BoardStep& call) {
+    return call.role == StepRole::calls && std::ranges::any_of(handler.handler(), [&](const BoardStep& own) {
+             return own.role == StepRole::calls && own.undoes == call.undoes &&
+                    board.links[index(own.link)].server == board.links[index(call.link)].server &&
+                    board.effects_of(handler)[own.effect].name == board.effects_of(handler)[call.effect].name;
+           });
+  };
+  std::vector<const BoardHandler*> callers;
+  for (const BoardHandler& other : board.handlers) {
+    if (is_first_replica(board, other) && other.group == handler.group &&
+        std::ranges::any_of(other.handler(), is_shared))
+      callers.push_back(&other);
+  }
+  return callers;
+}
 
-void propose_for_handler(Proposals& proposals) {
-  const Part& part = proposals.part();
+void propose_keys(Proposals& proposals) {
   std::vector<std::string> with_keys;
-  for (const BoardStep& step : part.steps) {
+  for (const BoardStep& step : proposals.laid_out().steps) {
     if (step.role == StepRole::calls &&
         param_text(proposals.server_of(step.link), "idempotency_keys") == "true")
       with_keys.push_back(proposals.server_of(step.link).drafted);
@@ -154,13 +169,19 @@ void propose_for_handler(Proposals& proposals) {
   const auto send_keys = [with_keys](Handler& handler) {
     for (HandlerStep& step : handler.steps) {
       if (step.kind->role != StepRole::calls || with_keys.empty()) continue;
-      if (step.to.empty() || std::count(with_keys.begin(), with_keys.end(), step.to) > 0)
-        step.key = KeyOf::business_id;
+      if (step.to.empty() || std::ranges::contains(with_keys, step.to)) step.key = KeyOf::business_id;
     }
   };
-  proposals.change_handler("idempotency key", kDuplicated | kUnapplied, send_keys,
-                           later("send an idempotency key derived from the job's business ID with every "
-                                 "call, so that the service recognizes a retry."));
+  proposals.change_together(handlers_with_same_calls(proposals.board(), proposals.laid_out()),
+                            "idempotency key", kDuplicated | kUnapplied, send_keys,
+                            later("send an idempotency key derived from the job's business ID with every "
+                                  "call, so that the service recognizes a retry."));
+}
+
+}  // namespace
+
+void propose_for_handler(Proposals& proposals) {
+  propose_keys(proposals);
   proposals.change_handler("ack", kUnapplied | kReordered, acknowledge_last,
                            later("send the <ack> last, so that unfinished work is redelivered."));
   proposals.change_handler("deduplication key", kDuplicated | kUnapplied, deduplicate_by_business_id,

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "io/document/node_edit.hpp"
+#include "io/scenario/stated_links.hpp"
 #include "io/text/say.hpp"
 #include "verdict/repair/kinds/all.hpp"
 #include "verdict/repair/kinds/steps.hpp"
@@ -18,7 +19,7 @@ HandlerStep undo_step_for(const Proposals& proposals, const Effect& effect) {
   step.sets = !is_call;
   if (!is_call) return step;
   step.to = holder.drafted;
-  step.if_true = effect.name;
+  step.if_true = {effect.name};
   if (param_text(holder, "idempotency_keys") == "true") step.key = KeyOf::business_id;
   return step;
 }
@@ -29,9 +30,11 @@ void insert_undo(Handler& handler, HandlerStep undo) {
   auto place =
       !steps.empty() && steps.back().kind->role == StepRole::acknowledges ? steps.end() - 1 : steps.end();
   for (auto step = steps.begin(); step != steps.end(); ++step) {
-    if (step->undoes == undo.undoes || step->unless == undo.undoes) return;
-    if (undo.unless.empty() && names_effect(step->unless) && step->unless != step->name)
-      undo.unless = step->unless;
+    if (step->undoes == undo.undoes || step->runs_unless(undo.undoes)) return;
+    if (undo.unless.empty())
+      std::ranges::copy_if(step->unless, std::back_inserter(undo.unless), [&step](const std::string& name) {
+        return names_effect(name) && name != step->name;
+      });
     if (!step->undoes.empty()) place = step + 1;
   }
   steps.insert(place, std::move(undo));
@@ -40,10 +43,10 @@ void insert_undo(Handler& handler, HandlerStep undo) {
 // Copies another worker's link to `server`, unless `worker` has one.
 void link_like_others(Node& document, const std::string& worker, const std::string& server) {
   std::optional<Node> model;
-  for (const Node& link : items_at(document, "links")) {
-    if (text_at(link, "to") != server) continue;
-    if (text_at(link, "from") == worker) return;
-    model = link;
+  for (const StatedLink& link : stated_links(document)) {
+    if (link.to != server) continue;
+    if (link.from == worker) return;
+    model = link_of_pair(node_at(document, "links").items[link.at], link.from, link.to);
   }
   if (!model) return;
   set_member(*model, "from", string_node(worker));
@@ -55,13 +58,12 @@ void link_like_others(Node& document, const std::string& worker, const std::stri
 void propose_missing_undos(Proposals& proposals) {
   const Board& board = proposals.board();
   const Part& part = proposals.part();
-  const bool reconciles = is_recovery_list(proposals, "handler");
-  const bool has_list = reconciles || part.compensates();
-  for (const Effect& effect : board.effects_of(part)) {
+  const bool reconciles = is_recovery_list(proposals, false);
+  const bool has_list = reconciles || proposals.laid_out().compensates();
+  for (const Effect& effect : proposals.effects()) {
     if (!effect.is_required || effect.is_status || effect.holder == kNoPart) continue;
     Remedy* remedy = proposals.change_list(
-        reconciles ? "handler" : "on_giving_up", "undo " + effect.name,
-        has_list || !board.outcomes.empty() ? kUnapplied : kPartial,
+        !reconciles, "undo " + effect.name, has_list || !board.outcomes.empty() ? kUnapplied : kPartial,
         [undo = undo_step_for(proposals, effect)](Handler& handler) { insert_undo(handler, undo); },
         reconciles ? later("add the missing undo of `{1}`, so that a cancelled job does not keep it.")
                    : later("add the missing undo of `{1}` after the last attempt, so that a failed job does "

@@ -32,8 +32,14 @@ void add_new_link(Node& document, const std::string& from, const std::string& to
 
 void propose_database(Proposals& proposals) {
   const std::string worker = proposals.part().drafted, name = unused_part_name(proposals.board(), "database");
-  Remedy& change = proposals.add(
-      "transaction", kDuplicated | kUnapplied,
+  const auto deduplicate = [](Handler& handler) {
+    if (has_job_claim(handler)) {
+      for (const std::string_view step : {"claim", "complete"}) extract_step(handler, step);
+    }
+    deduplicate_in_transaction(handler, {});
+  };
+  Remedy& change = proposals.add_with_steps(
+      {&proposals.laid_out()}, "transaction", kDuplicated | kUnapplied, deduplicate,
       has_job_claim(proposals.handler())
           ? later("replace the claim with a deduplication table in a new database, and commit it with the "
                   "work, so that a redelivery finds both or neither.")
@@ -43,12 +49,6 @@ void propose_database(Proposals& proposals) {
     add_new_part(document, name, "database");
     add_new_link(document, worker, name, "sql");
   };
-  change.change_handler = [](Handler& handler) {
-    if (has_job_claim(handler)) {
-      for (const std::string_view step : {"claim", "complete"}) extract_step(handler, step);
-    }
-    deduplicate_in_transaction(handler, {});
-  };
 }
 
 void propose_outbox(Proposals& proposals, const Part& database, const Link& publishing) {
@@ -56,20 +56,34 @@ void propose_outbox(Proposals& proposals, const Part& database, const Link& publ
   const std::string broker = board.parts[index(publishing.server)].drafted;
   const auto relays_to_broker = [&](LinkId id) {
     const Part& relay = board.parts[index(board.links[index(id)].client)];
-    return relay.role == Role::relay && proposals.server_of(relay.links.front()).drafted == broker;
+    return relay.role == Role::relay &&
+           board.link_between(relay, publishing.server, Talk::publishing) != kNoLink;
   };
-  Remedy& change =
-      proposals.add("outbox", kDuplicated | kUnapplied,
-                    later("write the outgoing message to an outbox in the same transaction as "
-                          "the work, and let a relay publish it, so that both happen or neither."));
-  change.change_handler = [broker, name = database.drafted,
+  const bool has_relay = std::ranges::any_of(database.links, relays_to_broker);
+  // A new relay makes each `publish` of the worker ambiguous, so all its handlers move to the outbox
+  // together.
+  std::vector<const BoardHandler*> publishers;
+  for (const BoardHandler& each : board.handlers_of(proposals.part())) {
+    const auto publishes_there = [&](const BoardStep& step) {
+      return step.role == StepRole::publishes && step.link != kNoLink &&
+             &board.links[index(step.link)] == &publishing;
+    };
+    if (has_relay ? &each == &proposals.laid_out() : std::ranges::any_of(each.steps, publishes_there))
+      publishers.push_back(&each);
+  }
+  if (publishers.front() != &proposals.laid_out()) return;
+  const auto use_outbox = [broker, name = database.drafted,
                            to = database_to_name(proposals)](Handler& handler) {
     for (HandlerStep& step : handler.steps) {
       if (step.kind->role == StepRole::publishes && (step.to.empty() || step.to == broker)) step.to = name;
     }
     deduplicate_in_transaction(handler, to);
   };
-  if (std::any_of(database.links.begin(), database.links.end(), relays_to_broker)) return;
+  Remedy& change = proposals.add_with_steps(
+      publishers, "outbox", kDuplicated | kUnapplied, use_outbox,
+      later("write the outgoing message to an outbox in the same transaction as "
+            "the work, and let a relay publish it, so that both happen or neither."));
+  if (has_relay) return;
   // The worker's own link to the broker stays, because a fault of the scenario may name it.
   change.change_structure = [broker, name = database.drafted, relay = unused_part_name(board, "relay"),
                              protocol = publishing.protocol->name](Node& document) {
@@ -87,7 +101,7 @@ void propose_new_parts(Proposals& proposals) {
     return proposals.server_of(link).kind->is_transactional;
   });
   if (database == part.links.end()) return propose_database(proposals);
-  for (const BoardStep& step : part.steps) {
+  for (const BoardStep& step : proposals.laid_out().steps) {
     if (step.role != StepRole::publishes || step.link == kNoLink) continue;
     const Link& link = proposals.board().links[index(step.link)];
     if (link.talk == Talk::publishing) propose_outbox(proposals, proposals.server_of(*database), link);

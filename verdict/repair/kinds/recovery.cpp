@@ -2,6 +2,7 @@
 
 #include "io/text/say.hpp"
 #include "verdict/repair/kinds/all.hpp"
+#include "verdict/repair/kinds/steps.hpp"
 
 namespace ackboard {
 namespace {
@@ -23,11 +24,15 @@ void undo_idempotently(HandlerStep& step) {
 }
 
 void undo_only_what_stands(HandlerStep& step) {
-  if (step.if_true.empty() && !step.sets) step.if_true = step.undoes;
+  if (step.if_true.empty() && !step.sets) step.if_true = {step.undoes};
 }
 
-void test_own_effect(HandlerStep& step) {
-  if (names_effect(step.if_true)) step.if_true = step.undoes;
+// The tests of cases stay.
+void test_own_effect(HandlerStep& step, const std::vector<std::string>& cases) {
+  const auto is_effect = [&cases](const std::string& name) {
+    return names_effect(name) && !std::ranges::contains(cases, name);
+  };
+  if (std::erase_if(step.if_true, is_effect) > 0) step.if_true.push_back(step.undoes);
 }
 
 }  // namespace
@@ -43,12 +48,14 @@ void propose_for_undos(Proposals& proposals) {
   proposals.change_each_list(
       "undo if", kDuplicated, for_each_undo(undo_only_what_stands),
       later("look an effect up before undoing it, so that nothing is refunded that was never done."));
-  proposals.change_each_list("undo if own", kDuplicated | kUnapplied, for_each_undo(test_own_effect),
-                             later("let each undo look up the effect that it cancels, because another effect "
-                                   "does not show whether that one stands."));
-  for (const Effect& effect : proposals.board().effects_of(proposals.part())) {
+  proposals.change_each_list(
+      "undo if own", kDuplicated | kUnapplied,
+      for_each_undo([cases = proposals.board().cases](HandlerStep& step) { test_own_effect(step, cases); }),
+      later("let each undo look up the effect that it cancels, because another effect "
+            "does not show whether that one stands."));
+  for (const Effect& effect : proposals.effects()) {
     const auto guard = [name = effect.name](HandlerStep& step) {
-      if (step.unless.empty() && step.undoes != name && step.if_true != name) step.unless = name;
+      if (step.unless.empty() && step.undoes != name && !step.runs_if(name)) step.unless = {name};
     };
     proposals.change_each_list("undo unless", kUnapplied, for_each_undo(guard),
                                later("undo nothing if `{1}` is committed, because an error or a delay does "
@@ -69,7 +76,7 @@ void propose_for_scheduler(Proposals& proposals) {
   };
   proposals.tune(kTunings);
   if (!param_text(proposals.part(), "unless").empty()) return;
-  for (const Effect& effect : proposals.board().effects_of(proposals.part()))
+  for (const Effect& effect : proposals.board().effects_of_source(proposals.part()))
     proposals.set("unless", effect.name, kDuplicated | kUnapplied,
                   later("leave out the jobs that have `{1}`, because they are finished."));
 }

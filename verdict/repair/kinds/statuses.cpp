@@ -26,7 +26,9 @@ std::vector<Statuses> guards_for(const HandlerStep& step, const Statuses& all, c
     if (!guard.empty() && std::count(guards.begin(), guards.end(), guard) == 0)
       guards.push_back(std::move(guard));
   };
-  if (std::count(all.begin(), all.end(), step.if_true) > 0) add({step.if_true});
+  for (const std::string& condition : step.if_true) {
+    if (std::ranges::contains(all, condition)) add({condition});
+  }
   for (const std::string& status : step.from) add(step.from, status);
   if (step.from.empty()) add(open, step.name);
   for (const std::string& status : all) {
@@ -54,14 +56,23 @@ void commit_with_status(Handler& handler, const std::string& status) {
   steps.insert(steps.erase(write, end), joined.begin(), joined.end());
 }
 
+// No transaction covers a publish that goes straight to a broker.
+bool publishes_directly_after(const Proposals& proposals, const StatedStep& write) {
+  return std::ranges::any_of(proposals.laid_out().steps, [&](const BoardStep& step) {
+    const StatedStep stated = stated_step(proposals.laid_out(), step);
+    return step.role == StepRole::publishes && stated.is_giving_up == write.is_giving_up &&
+           stated.place > write.place && step.link != kNoLink &&
+           proposals.server_of(step.link).role == Role::broker;
+  });
+}
+
 // `new`, and the statuses that some guard of another status leaves again.
 Statuses open_statuses(const Board& board, const Statuses& all) {
   Statuses open = all;
   std::erase_if(open, [&board](const std::string& status) {
-    return status != kFirstStatus &&
-           std::none_of(board.parts.begin(), board.parts.end(), [&](const Part& part) {
-             return std::any_of(part.steps.begin(), part.steps.end(), [&](const BoardStep& each) {
-               const HandlerStep& step = stated_step(part, each).step;
+    return status != kFirstStatus && std::ranges::none_of(board.handlers, [&](const BoardHandler& handler) {
+             return std::ranges::any_of(handler.steps, [&](const BoardStep& each) {
+               const HandlerStep& step = stated_step(handler, each).step;
                return step.name != status && std::count(step.from.begin(), step.from.end(), status) > 0;
              });
            });
@@ -81,9 +92,9 @@ void propose_guard(Proposals& proposals, const StatedStep& stated, const Statuse
     const auto step = find_transition(handler, status);
     if (step == handler.steps.end()) return;
     step->from = guard;
-    for (std::string* condition : {&step->if_true, &step->unless}) {
-      if (std::count(all.begin(), all.end(), *condition) > 0) condition->clear();
-    }
+    for (Statuses* conditions : {&step->if_true, &step->unless})
+      std::erase_if(*conditions,
+                    [&all](const std::string& name) { return std::ranges::contains(all, name); });
   };
   const char* const reason =
       std::count(guard.begin(), guard.end(), status) > 0
@@ -93,7 +104,7 @@ void propose_guard(Proposals& proposals, const StatedStep& stated, const Statuse
           : later(
                 "write the status `{1}` only if it is still {2}, in the same statement, so that only one "
                 "transition wins.");
-  proposals.change_list(stated.list(), "guard of " + status, kUnapplied | kDuplicated, change, "{1}",
+  proposals.change_list(stated.is_giving_up, "guard of " + status, kUnapplied | kDuplicated, change, "{1}",
                         say(reason, {status, names}));
 }
 
@@ -104,14 +115,14 @@ void propose_wait(Proposals& proposals, const StatedStep& stated) {
   if (step.from.empty() || !step.required.empty() ||
       std::count(step.from.begin(), step.from.end(), kFirstStatus) > 0)
     return;
-  const Effect own = effect_of_step(proposals.board(), proposals.part(), step);
-  for (const Effect& other : proposals.board().effects_of(proposals.part())) {
-    if (other.is_status || other.queue == own.queue || other.holder != own.holder) continue;
+  const Effect own = effect_of_step(proposals.board(), proposals.laid_out(), step);
+  for (const Effect& other : proposals.effects()) {
+    if (other.is_status || other.subscriber == own.subscriber || other.holder != own.holder) continue;
     const auto change = [status = step.name, name = other.name](Handler& handler) {
       if (const auto found = find_transition(handler, status); found != handler.steps.end())
         found->required = name;
     };
-    proposals.change_list(stated.list(), "wait of " + step.name, kUnapplied, change,
+    proposals.change_list(stated.is_giving_up, "wait of " + step.name, kUnapplied, change,
                           later("fail the delivery while `{1}` is missing, so that an early event is retried "
                                 "instead of dropped by its guard."),
                           other.name);
@@ -122,18 +133,19 @@ void propose_wait(Proposals& proposals, const StatedStep& stated) {
 
 void propose_for_statuses(Proposals& proposals) {
   Statuses all{std::string(kFirstStatus)};
-  for (const Effect& effect : proposals.board().effects_of(proposals.part())) {
+  for (const Effect& effect : proposals.effects()) {
     if (effect.is_status && effect.name != kFirstStatus) all.push_back(effect.name);
   }
-  for (const StatedStep& stated : stated_steps(proposals.part())) {
+  for (const StatedStep& stated : stated_steps(proposals.laid_out())) {
     const HandlerStep& step = stated.step;
     if (!step.kind->sets_status) continue;
-    proposals.change_list(
-        stated.list(), "transaction of " + step.name, kUnapplied,
-        [status = step.name](Handler& handler) { commit_with_status(handler, status); },
-        later("commit the status `{1}` and the writes after it in one transaction, so that a redelivery "
-              "finds both or neither."),
-        step.name);
+    if (!proposals.board().has_services || !publishes_directly_after(proposals, stated))
+      proposals.change_list(
+          stated.is_giving_up, "transaction of " + step.name, kUnapplied,
+          [status = step.name](Handler& handler) { commit_with_status(handler, status); },
+          later("commit the status `{1}` and the writes after it in one transaction, so that a redelivery "
+                "finds both or neither."),
+          step.name);
     const std::vector<Statuses> guards = guards_for(step, all, open_statuses(proposals.board(), all));
     for (const Statuses& guard : guards) propose_guard(proposals, stated, all, guard);
     propose_wait(proposals, stated);

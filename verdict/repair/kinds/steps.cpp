@@ -66,10 +66,8 @@ void deduplicate_in_transaction(Handler& handler, const std::string& database) {
   move_to_end(handler, "ack");
 }
 
-bool is_recovery_list(const Proposals& proposals, std::string_view list) {
-  const Board& board = proposals.board();
-  return list != "handler" ||
-         board.queues[index(board.links[index(proposals.part().links.front())].queue)].is_for_recovery;
+bool is_recovery_list(const Proposals& proposals, bool is_giving_up) {
+  return is_giving_up || proposals.board().subscriber_of(proposals.laid_out()).is_for_recovery;
 }
 
 std::string database_to_name(const Proposals& proposals) {
@@ -78,7 +76,7 @@ std::string database_to_name(const Proposals& proposals) {
     return link != kNoLink && proposals.server_of(link).kind->is_transactional;
   };
   if (std::count_if(part.links.begin(), part.links.end(), is_database) < 2) return {};
-  for (const BoardStep& step : part.steps) {
+  for (const BoardStep& step : proposals.laid_out().steps) {
     if (step.role == StepRole::applies && is_database(step.link))
       return proposals.server_of(step.link).drafted;
   }

@@ -8,6 +8,9 @@
 
 namespace ackboard {
 
+// The value of `if` or `unless` with one name.
+inline std::vector<std::string> only(std::string_view name) { return {std::string(name)}; }
+
 bool has_step(const Handler& handler, StepRole role);
 
 // Removes every step of that name. Returns the first one, or a new one if there was none.
@@ -21,9 +24,9 @@ void move_to_end(Handler& handler, std::string_view name);
 void deduplicate_in_transaction(Handler& handler, const std::string& database);
 
 // Whether that list of steps runs only for a job that has not gone well.
-bool is_recovery_list(const Proposals& proposals, std::string_view list);
+bool is_recovery_list(const Proposals& proposals, bool is_giving_up);
 
-// The `database` argument of deduplicate_in_transaction() for this consumer.
+// The `database` argument of deduplicate_in_transaction() for this handler.
 std::string database_to_name(const Proposals& proposals);
 
 // Whether the step is a claim on the job's entity, which keeps other jobs out but remembers none.

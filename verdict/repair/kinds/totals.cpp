@@ -41,8 +41,9 @@ void decline_without_enough(Handler& handler, const std::string& total) {
   bool has_read = false;
   for (HandlerStep& step : steps) {
     has_read = has_read || step.kind->role == StepRole::reads;
-    if (has_read && is_work(step) && step.if_true.empty() && step.unless != kEnough && step.undoes.empty())
-      step.if_true = kEnough;
+    if (has_read && is_work(step) && step.if_true.empty() && !step.runs_unless(kEnough) &&
+        step.undoes.empty())
+      step.if_true = only(kEnough);
   }
 }
 
@@ -56,9 +57,9 @@ void propose_for_totals(Proposals& proposals) {
       "row lock", kMiscounted, lock_reads,
       later(
           "lock the row from the read until the commit, so that no other job changes the total in between."));
-  for (const BoardStep& step : proposals.part().handler()) {
+  for (const BoardStep& step : proposals.laid_out().handler()) {
     if (!proposals.board().has_minimum || step.role != StepRole::applies || step.undoes) continue;
-    const Effect& effect = proposals.board().effects_of(proposals.part())[step.effect];
+    const Effect& effect = proposals.effects()[step.effect];
     if (!effect.has_total) continue;
     proposals.change_handler(
         "enough", kMiscounted | kUnapplied,

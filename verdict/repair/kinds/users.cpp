@@ -1,4 +1,6 @@
 // Candidate changes to the way a producer publishes. The traffic itself is never changed.
+#include "sim/parts/users.hpp"
+
 #include "io/text/say.hpp"
 #include "verdict/repair/kinds/all.hpp"
 
@@ -23,6 +25,17 @@ void propose_for_users(Proposals& proposals) {
       {"confirm_timeout", kLower, kTooSlow,
        later("publish again after {1} without a confirmation, so that a lost message is noticed.")},
   };
+  static constexpr Tuning kOfRequests[] = {
+      {"publishes", kHigher, kUnapplied,
+       later("send a request up to {1} times, so that it outlasts a fault.")},
+      {"confirm_timeout", kLower, kTooSlow,
+       later("repeat a request after {1}, so that a failed one succeeds sooner.")},
+  };
+  if (proposals.server_of(proposals.part().links.front()).sends_requests()) {
+    // Without a stated limit, a request is repeated until it succeeds.
+    const bool is_limited = std::any_cast<const UsersParams&>(proposals.part().params).states_publishes;
+    return proposals.tune(std::span(kOfRequests).subspan(is_limited ? 0 : 1));
+  }
   // The events of a webhook sender come from its own system.
   if (!proposals.server_of(proposals.part().links.front()).queue_kind->is_sender) proposals.tune(kTunings);
 }

@@ -21,10 +21,8 @@ Duration with_reserve(const Margin& margin, const Assumptions& assumed) {
 void limit_pauses_to_locks(const Board& board, Duration assumed_pause,
                            std::vector<ExplainedMargin>& margins) {
   Duration expiry = kEndless;
-  for (const Part& part : board.parts) {
-    for (const BoardStep& step : part.steps) {
-      if (step.key == KeyOf::entity) expiry = std::min(expiry, step.hold);
-    }
+  for (const BoardStep& step : board.all_steps()) {
+    if (step.key == KeyOf::entity) expiry = std::min(expiry, step.hold);
   }
   for (ExplainedMargin& margin : margins) {
     if (margin.assumption != &Assumptions::pause || margin.safe_up_to < std::max(expiry, assumed_pause))

@@ -38,8 +38,8 @@ struct SearchStages {
   const Variant& variant;  // with the file's traffic
   SearchOptions options;
   SearchSize size;
-  ReachLog reached{variant.board.parts.size()};  // unless the caller has one
-  SearchStage first;                             // set once the first jobs have been searched
+  ReachLog reached{variant.board};  // unless the caller has one
+  SearchStage first;                // set once the first jobs have been searched
   std::vector<SearchStage> early_phases;
   std::map<std::uint32_t, SafeAndBroken> passed_timings;  // by the number of first jobs
   bool has_cut_races = false;                             // see search_recovery()

@@ -58,7 +58,7 @@ void search_recoveries(SearchStages& stages) {
   // Only this stage has a job without enough, whose branch may have a compensation of its own.
   if (rivals.variant != nullptr)
     add_recoveries(stages, rivals,
-                   stages.variant.board.has_minimum && stages.variant.board.has_undos ? 2 : 1);
+                   stages.variant.board.has_minimum && stages.variant.board.has_compensations ? 2 : 1);
 }
 
 // The first job runs again alone, so that it just makes and just misses each tick of a periodic timer.

@@ -1,0 +1,17 @@
+// What a baseline stores about the jobs of a variant: how many there are, when they arrive, and how each case
+// ends. Less traffic is a weaker test, and another end is a weaker or a different demand.
+#pragma once
+
+#include "io/json/json.hpp"
+#include "sim/board.hpp"
+#include "verdict/baseline/weakening.hpp"
+
+namespace ackboard {
+
+// Adds "traffic" to a variant in a JSON report, and "cases" if the board has any.
+void add_traffic_json(Json& variant, const Board& board);
+
+// `before` is the variant in the baseline. An older one of a run shows only how many jobs were applied.
+void compare_traffic(const Json& before, const Board& board, Differences& differences);
+
+}  // namespace ackboard
