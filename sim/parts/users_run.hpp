@@ -61,7 +61,8 @@ class Users {
     return simulation_.state().submissions.rows_from(simulation_.board().jobs);
   }
   JobRow& job_of(const SubmissionRow& row) { return simulation_.state().jobs[index(row.job)]; }
-  [[nodiscard]] bool connection_is_up() const {  // The sender of its requests deals with the connection.
+  // A producer of requests can always send, because its hidden sender waits for the connection.
+  [[nodiscard]] bool connection_is_up() const {
     return simulation_.state().links[index(link_id_)].client_up || link_.carries_requests;
   }
   [[nodiscard]] std::uint64_t sequence_of_next() const { return state_.first_sequence + state_.arrived; }
