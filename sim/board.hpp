@@ -247,6 +247,10 @@ struct Part {
 
   [[nodiscard]] std::span<const LinkId> input_links() const { return std::span(links).first(inputs); }
   [[nodiscard]] bool sends_requests() const { return requester != kNoPart; }
+  // A producer that states no `cases` has one.
+  [[nodiscard]] std::uint32_t case_count() const {
+    return cases.empty() ? 1 : static_cast<std::uint32_t>(cases.size());
+  }
 };
 
 // The value of the part's parameter of that name; monostate if it has none.

@@ -42,8 +42,8 @@ enum class Signal : std::uint8_t {
   message_expires,         // broker: the first message that waits may be too old
   dead_letters_back,       // broker: a redrive; subject is a fault of the board, or kNone for `redrive_every`
   scan_due,                // scheduler
-  delay_over,              // broker: subject is a message that joins its queue now
-  later_message_due,       // users: subject is a job of the producer that they follow
+  delay_over,         // broker: subject is a message that joins its queue now; aux: after a fault held it
+  later_message_due,  // users: subject is a job of the producer that they follow
 
   // From here on the same for every kind of part (wire.cpp).
   connected,             // the client of a link: its connection is up again

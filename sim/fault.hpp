@@ -82,7 +82,7 @@ std::string_view name_of(Handled handled);
 struct FaultPoint {
   Question question;
   std::uint8_t what;     // a Crossing, a Handled, or the index of a StepKind in step_kinds()
-  bool after;            // of a step, or of what a called part does: after it instead of before
+  bool after;            // of a step or a call: after it instead of before; see also is_in_queue()
   std::uint8_t step;     // of a step, or of what it asks for: its place in the handler, from 0
   std::uint16_t place;   // a LinkId or a PartId
   std::uint8_t request;  // of a request and its answer: which of that step and delivery, from 1; else 0
@@ -93,6 +93,8 @@ struct FaultPoint {
                          // concerns a connection, which session of it
   RouteId route{};       // of a message or a publish; `copy` counts within it
   [[nodiscard]] bool has_delivery() const { return job != kNoJob && number != 0; }
+  // Whether a delivery is held in its queue, before it is sent and its lease begins.
+  [[nodiscard]] bool is_in_queue() const { return question == Question::travelling && after; }
   friend bool operator==(const FaultPoint&, const FaultPoint&) = default;
 };
 

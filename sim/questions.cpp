@@ -63,6 +63,10 @@ void Simulation::mark(const Fault& fault) {
   if (is_of_link(fault.question) || is_of_whole_link) {
     for (std::uint16_t link = 0; link < board_.links.size(); ++link) {
       if (!looks_at(fault, Question::crossing, link)) continue;
+      if (fault.question == Question::travelling && fault.after) {
+        asked_of_board_[part_place(board_.links[link].server)] |= only(fault.question);
+        continue;
+      }
       for (std::size_t what = 0; what < kCrossings; ++what) {
         if (is_of_whole_link || (what == what_at(board_.links[link], fault) &&
                                  carries(board_.links[link], static_cast<Crossing>(what))))
@@ -105,6 +109,8 @@ void Simulation::remark() {
         for (std::size_t at = 0; at < kCrossings; ++at)
           asked_[link * kCrossings + at] |= only(Question::moment);
       }
+    } else if (point.is_in_queue()) {
+      asked_[part_place(board_.links[point.place].server)] |= only(point.question);
     } else if (point.question != Question::moment && injection.at != kNever) {
       for (std::size_t at = parts_asked_at_; at < asked_.size(); ++at) asked_[at] |= only(point.question);
     } else if (point.question != Question::moment || is_moment_of(point, Signal::freeze)) {

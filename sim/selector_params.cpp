@@ -149,6 +149,9 @@ void resolve_selector(const Board& board, Fault& fault, std::vector<FaultKind::C
   const bool is_publish = is_of_link(fault.question) && Crossing{fault.what} <= Crossing::confirm;
   if (is_publish || fault.question == Question::asking_again || fault.question == Question::routing) {
     complaints.push_back({"handler", "selects deliveries; use \"topic\" for a publish or a confirm"});
+  } else if (fault.subscribers.none() && std::ranges::contains(topics, handler)) {
+    complaints.push_back(
+        {"handler", {"is `{1}`, which is a topic and no handler there; use \"topic\"", {handler}}});
   } else if (fault.subscribers.none()) {
     complaints.push_back(
         {"handler", {"is `{1}`, but no such handler runs there", {handler}}, handler, handlers});

@@ -107,8 +107,8 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   const auto& [now, skipped, queue, jobs, submissions, effects, undos, totals, reads, scans, relayed,
                attempt_counts, known, outbox, messages, enqueued, places, deliveries, attempts, transactions,
                waiting, calls, record, keys, kept, store_rows, load, ready, unsettled, staged, next_consumer,
-               partitions, members, positions, links, parts, part_bytes, fault_hits, counters, fingerprint,
-               failed_check] = state_;
+               held_until, partitions, members, positions, links, parts, part_bytes, fault_hits, counters,
+               fingerprint, failed_check] = state_;
   assert(submissions.ranges() == 1 && messages.first() == 0);
   hashed_events_.clear();
   queue.for_each([this](Time at, std::uint64_t sequence, const Event& event) {
@@ -127,6 +127,7 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   for (const Time first : known) hash.add_exact(first);
   for (const Time at : enqueued) hash.add_exact(at);
   for (const Time until : load) hash.add(std::max(until, now));
+  for (const Time until : held_until) hash.add_exact(std::max(until, now));
   for (const std::uint32_t value : record) hash.add(value);
   for (const std::uint32_t next : next_consumer) hash.add(next);
   for (std::size_t at = 0; at < board_.faults.size(); ++at) {

@@ -95,7 +95,7 @@ bool is_burst_of(const Board& board, const Part& part, std::uint32_t jobs) {
       (part.opening - *part.minimum) / -part.amount != std::int64_t{jobs} - 1)
     return false;
   return users == nullptr || part.follows != kNoPart ||
-         (part.jobs == jobs * std::max<std::size_t>(part.cases.size(), 1) && part.entities <= 1 &&
+         (part.jobs == jobs * part.case_count() && part.entities <= 1 &&
           users->arrivals.shape == Arrivals::Shape::at_once);
 }
 

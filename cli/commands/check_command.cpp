@@ -46,7 +46,7 @@ std::vector<CaseEnding> endings_of(const Board& board) {
   std::vector<CaseEnding> endings;
   for (const Part& part : board.parts) {
     if (!board.has_services || part.jobs == 0) continue;
-    for (std::size_t at = 0; at < std::max<std::size_t>(part.cases.size(), 1); ++at) {
+    for (std::size_t at = 0; at < part.case_count(); ++at) {
       const EndRules& rules = board.groups[index(part.group)].end_rules[part.first_rules + at];
       endings.push_back({part.drafted, rules.job_case, end_of_case_names(board, rules)});
     }

@@ -31,6 +31,7 @@ class Collector {
             Crossing::publish, {entry.at, id, kNoEntry, entry.job, kNoMessage, entry.delivery});
       case What::stored:
       case What::not_subscribed:
+        if (is_stored_again(id, entry)) return;
         end(entry.cause, id, FlightEnd::arrived);
         return answer(id, entry, false);
       case What::refused:
@@ -91,6 +92,15 @@ class Collector {
     const DeliveryRow& row = recording_.last_state().deliveries[deliveries_++];
     add(row.link, Crossing::delivery,
         {entry.at, id, kNoEntry, entry.job, entry.message, copy_of(entry), entry.delivery});
+  }
+
+  // One publish is stored once for each queue, and gets one confirm, which follows the last of them.
+  [[nodiscard]] bool is_stored_again(EntryId id, const Entry& entry) const {
+    for (const Entry& next : recording_.trace().subspan(index(id))) {
+      if (next.what == What::stored) return next.cause == entry.cause && next.route == entry.route;
+      if (next.what != What::delayed && next.what != What::slowed) break;
+    }
+    return false;
   }
 
   // The broker's answer to a publish, if the users await one.

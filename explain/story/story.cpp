@@ -150,7 +150,8 @@ bool is_hit_at_crossing(const Board& board, const Entry& entry, const FaultPoint
       (entry.route != point.route || (entry.message != kNoMessage && index(entry.queue) != point.queue)))
     return false;
   if (entry.message == kNoMessage) return entry.delivery == point.copy;
-  return track.message(entry.message).copy == point.copy && entry.delivery == point.number;
+  return track.message(entry.message).copy == point.copy &&
+         entry.delivery == (point.is_in_queue() ? 0 : point.number);
 }
 
 bool is_hit_by_crash(const Entry& entry, const FaultPoint& point) {
@@ -321,6 +322,9 @@ std::string crossing_words(const Board& board, const Injection& fault) {
                                    ? say("the rollback of {1}", {job})
                                    : say(phrase_at(board, link.server, words_of(what)), {job, point.number});
   const bool has_comma = crossing.find(',') != std::string::npos;
+  if (point.is_in_queue())
+    return say("hold {1} in its queue on {2} for {3}",
+               {subject(board, named, false), link.name, exact_text(fault.amount)});
   if (point.question == Question::travelling)
     return say(has_comma ? later("hold back {1}, on {2} for {3}") : later("hold back {1} on {2} for {3}"),
                {crossing, link.name, exact_text(fault.amount)});

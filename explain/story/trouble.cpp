@@ -96,6 +96,10 @@ void say_trouble(StoryDraft& draft, const Chronicle& chronicle, EntryId trouble,
                at_time(trouble)});
     return;
   }
+  if (entry.what == What::slowed && part.role == Role::broker && entry.message != kNoMessage &&
+      entry.delivery == 0)
+    return void(draft.say("{1} was held in its queue {2}",
+                          {message_words(chronicle.board(), entry), at_time(trouble)}));
   if (chronicle.board().has_services && entry.what == What::slowed && entry.message == kNoMessage &&
       chronicle[entry.cause].what == What::published)
     return void(draft.say("the publish of {1} was held back {2}",

@@ -216,9 +216,8 @@ std::string finding_of(const VariantResult& result, const Variant& variant, std:
     const bool has_after = outcome.find(" after ") != std::string::npos;
     return has_after ? "With " + cause + ", " + outcome : capitalized(outcome) + " after " + cause;
   }
-  const bool is_by_itself =
-      value_of(result.report, "redeliveries").value_or(0) > 0 && variant.board.faults.empty();
-  return is_by_itself ? "Without any fault, " + outcome : capitalized(outcome);
+  // A search below this headline may still fail.
+  return variant.board.faults.empty() ? "Without any fault, " + outcome : capitalized(outcome);
 }
 
 std::string outcome_of(const VariantResult& result, const Board& board) {

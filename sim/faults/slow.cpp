@@ -16,6 +16,7 @@ struct SlowParams : Selector {
   std::optional<std::int64_t> before;  // an index into step_kinds()
   std::int64_t factor = 1;
   Duration by{};
+  bool in_queue = false;
 };
 
 std::span<const ParamSpec> slow_params() {
@@ -58,6 +59,14 @@ std::span<const ParamSpec> slow_params() {
          .unset = "not set",
          .choices = step_names(),
          .in_vain = has_no_such_step}));
+    all.push_back(param<SlowParams, &SlowParams::in_queue>(
+        {.name = "in_queue",
+         .type = ParamType::boolean,
+         .standard = false,
+         .meaning =
+             "A message waits for the time in `by` before its first `delivery`, as behind a backlog. No "
+             "lease runs meanwhile, and a queue that keeps its order holds the later messages too.",
+         .source = "the link itself is slow"}));
     return all;
   }();
   return specs;
@@ -105,6 +114,11 @@ void compile_slow(const Board& board, Fault& fault, std::vector<FaultKind::Compl
                           "would be slow every time; add a selector such as job or nth, or \"from\": \"0 s\" "
                           "if you mean every time"});
   compile_place(board, params, fault, complaints);
+  fault.after = params.in_queue;
+  const bool is_delivery =
+      fault.question == Question::travelling && Crossing{fault.what} == Crossing::delivery;
+  if (params.in_queue && (!is_delivery || params.factor > 1))
+    complaints.push_back({"in_queue", "needs a link, \"what\": \"delivery\" and \"by\", and no \"factor\""});
 }
 
 std::any slow_exactly(const Board& board, const Injection& injection, std::uint32_t nth) {
@@ -112,6 +126,7 @@ std::any slow_exactly(const Board& board, const Injection& injection, std::uint3
   if (injection.point.question == Question::travelling) {
     const Link& link = board.links[injection.point.place];
     params.link = link.name;
+    params.in_queue = injection.point.is_in_queue();
     params.what = static_cast<std::int64_t>(stated_crossing(link, Crossing{injection.point.what}));
   } else {
     params.part = board.parts[injection.point.place].name;

@@ -110,7 +110,7 @@ ReadySet* Broker::first_of_groups(QueueId id, const Groups* open) {
   }
 }
 
-void Broker::dispatch(QueueId id) {
+ACKBOARD_INLINE void Broker::dispatch(QueueId id) {
   const BrokerQueue& queue = queue_row(id);
   // A consumer that reads does so when a worker is free, and then as much as it may hold.
   for (const LinkId link : queue.consumers) {

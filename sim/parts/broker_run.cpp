@@ -42,7 +42,7 @@ ACKBOARD_INLINE void Broker::on_event(const Event& event) {
     case Signal::message_expires:
       return on_expiry(MessageId{event.subject});
     case Signal::delay_over:
-      return end_delay(MessageId{event.subject});
+      return end_delay(MessageId{event.subject}, event.aux != 0);
     case Signal::dead_letters_back:
       return take_dead_letters_back(event);
     case Signal::dispatch:
@@ -199,29 +199,58 @@ ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, const Destination
   row.copy = copy;
   const EntryId stored = row.entry = note(What::stored, message, 0, cause);
   count_held();
-  destination.delay == Duration::zero() ? join_queue(message) : hold_back(message, destination.delay);
+  destination.delay == Duration::zero() ? enter_queue(message) : hold_back(message, destination.delay);
   return stored;
 }
 
-[[gnu::noinline]] void Broker::hold_back(MessageId message, Duration delay) {
+ACKBOARD_INLINE void Broker::enter_queue(MessageId message) {
+  if (!simulation_.asks(Question::travelling, part_id_) || !hold_in_queue(message)) join_queue(message);
+}
+
+// In a queue that keeps its order, the later messages wait behind the one that a fault holds.
+[[gnu::noinline]] bool Broker::hold_in_queue(MessageId message) {
+  MessageRow& row = message_row(message);
+  const std::vector<LinkId>& links = queue_row(row.queue).consumers;
+  simulation_.state().held_until.resize(simulation_.board().queues.size());
+  Time& held_until = simulation_.state().held_until[index(row.queue)];
+  Time end = held_until;
+  for (const LinkId link : links) {
+    const Simulation::Verdict slow =
+        simulation_.hit({Question::travelling, static_cast<std::uint8_t>(Crossing::delivery), true, 0,
+                         static_cast<std::uint16_t>(link), 0, static_cast<std::uint8_t>(row.queue), row.job,
+                         row.copy, 1, row.route});
+    if (!slow.hits) continue;
+    row.entry = note(What::slowed, message, 0, row.entry);
+    end = std::max(end, later(simulation_.now(), slow.amount));
+    break;
+  }
+  if (end == kStart || end < simulation_.now()) return false;
+  if (params_.message_groups || !simulation_.board().links[index(links.front())].loses_one_alone)
+    held_until = end;
+  hold_back(message, end - simulation_.now(), true);
+  return true;
+}
+
+[[gnu::noinline]] void Broker::hold_back(MessageId message, Duration delay, bool is_by_fault) {
   MessageRow& row = message_row(message);
   row.state = MessageState::delayed;
   row.place =
       static_cast<std::uint32_t>(simulation_.state().places.size());  // so that no later place is dropped
   row.entry = note(What::delayed, message, 0, row.entry);
-  simulation_.schedule(
-      delay,
-      {.part = part_id_, .signal = Signal::delay_over, .subject = static_cast<std::uint32_t>(message)});
+  simulation_.schedule(delay, {.part = part_id_,
+                               .signal = Signal::delay_over,
+                               .aux = static_cast<std::uint8_t>(is_by_fault),
+                               .subject = static_cast<std::uint32_t>(message)});
 }
 
 // The delay runs on while the broker is down.
-[[gnu::noinline]] void Broker::end_delay(MessageId message) {
+[[gnu::noinline]] void Broker::end_delay(MessageId message, bool was_by_fault) {
   if (index(message) < simulation_.state().messages.first()) return;  // a crash has lost it
   MessageRow& row = message_row(message);
   if (row.state != MessageState::delayed) return;
   row.state = MessageState::ready;
   row.entry = note(What::delay_ended, message, 0, row.entry);
-  join_queue(message);
+  was_by_fault ? join_queue(message) : enter_queue(message);
   dispatch_after_this_instant();
 }
 

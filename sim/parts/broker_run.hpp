@@ -97,8 +97,10 @@ class Broker {
   EntryId store(SubmissionId submission, const Destination& destination, QueueId queue, std::uint32_t copy,
                 EntryId cause);
   void join_queue(MessageId message);
-  void hold_back(MessageId message, Duration delay);
-  void end_delay(MessageId message);
+  void enter_queue(MessageId message);
+  bool hold_in_queue(MessageId message);
+  void hold_back(MessageId message, Duration delay, bool is_by_fault = false);
+  void end_delay(MessageId message, bool was_by_fault);
   void answer(const Event& publish, bool refused, EntryId cause);
   void forget_unconfirmed_messages(EntryId cause);
   void forget_acknowledgments(EntryId cause);

@@ -55,7 +55,7 @@ void add_rules_of(Board& board, JobGroup& group, PartId id) {
   });
   producer.first_rules = static_cast<std::size_t>(shared - group.end_rules.begin());
   if (shared != group.end_rules.end()) return;
-  for (std::size_t at = 0; at < std::max<std::size_t>(producer.cases.size(), 1); ++at) {
+  for (std::size_t at = 0; at < producer.case_count(); ++at) {
     EndRules rules;
     rules.producer = id;
     if (!producer.cases.empty()) rules.job_case = board.cases[producer.cases[at]];

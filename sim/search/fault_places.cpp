@@ -20,7 +20,7 @@ static FaultPlace place_without_handler(const Board& board, const FaultPoint& po
     case Question::connection:
       return {"disconnect with " + crossing(), place};
     case Question::travelling:
-      return {"hold back " + crossing(), place};
+      return {point.is_in_queue() ? "hold in the queue" : "hold back " + crossing(), place};
     case Question::membership:
       return {"rebalance", board.parts[index(board.links[point.place].client)].name};
     case Question::step_boundary:

@@ -322,7 +322,7 @@ Schedule with_duration(Schedule schedule, Duration duration) {
 }
 
 std::uint32_t first_jobs_of(const Part& producer, std::uint32_t count) {
-  const std::uint64_t cases = std::max<std::size_t>(producer.cases.size(), 1);
+  const std::uint64_t cases = producer.case_count();
   return static_cast<std::uint32_t>(std::min<std::uint64_t>(producer.jobs, count * cases));
 }
 

@@ -44,7 +44,7 @@ constexpr const char* kChanges = R"({
   "on_409": {"on_409": "ack", "key": "business_id"}, "on_422": {"on_422": "ack", "key": "business_id"},
   "only_if": {"only_if": "newer", "does": "set"}, "requires": {"requires": "order"},
   "if_missing": {"if_missing": "ack", "requires": "order"}, "if": {"if": "order"}, "unless": {"unless": "redelivered"}, "undoes": {"undoes": "order"}, "lock": {"lock": true},
-  "delay": {"delay": "50 ms"}, "ttl": {"ttl": "5 ms"}, "from": {"from": "new"}, "becomes": {"becomes": "new", "from": "new"},
+  "topic": {"topic": "taken"}, "delay": {"delay": "50 ms"}, "ttl": {"ttl": "5 ms"}, "from": {"from": "new"}, "becomes": {"becomes": "new", "from": "new"},
   "on_busy": {"on_busy": "wait"}, "release": {"release": "on_failure"},
   "until_timeout": {"until_timeout": true, "on_busy": "wait"}})";
 
@@ -76,6 +76,12 @@ Answer run_with(const Json& step, bool auto_ack = false) {
   Json scenario = Json::parse(kBusyBoard);
   scenario["board"]["w"]["handler"] = handler_with(step);
   scenario["board"]["w"]["auto_ack"] = auto_ack;
+  if (step.contains("topic")) {  // only "taken" reaches a handler, to which `other` always publishes
+    scenario["board"]["last"]["handlers"]["taken"] = {"effect", "ack"};
+    scenario["board"]["other"]["handler"][2] = {{"step", "publish"}, {"topic", "taken"}};
+    scenario["board"]["other"]["handler"].push_back("ack");
+    scenario["links"].push_back({{"from", "other"}, {"to", "next"}, {"protocol", "amqp"}});
+  }
   if (step.at("step") == "read") scenario["board"]["users"]["amount"] = 1;
   if (step.at("step") == "store_offset") scenario["board"]["queue"]["redelivery"] = "offset";
   if (step.at("step") == "read" || step.at("step") == "store_offset") scenario["until"] = "1 min";
@@ -93,7 +99,6 @@ TEST_CASE("every option of every step has an effect, or gets a note or an error"
   for (const StepKind* kind : written_step_kinds()) {
     for (const ParamSpec& spec : step_params(*kind)) {
       const std::string option(spec.name);
-      if (option == "topic") continue;  // it chooses among named handlers, which this board does not have
       INFO(kind->name << ": " << option);
       Json step = changes.at(option);
       step["step"] = kind->name;
@@ -101,6 +106,7 @@ TEST_CASE("every option of every step has an effect, or gets a note or an error"
       if (kind->name == "read" && option == "name") step[option] = "fee";
       const Answer with = run_with(step);
       step.erase(option);
+      if (option == "topic") step[option] = "other";  // a broker with topics takes no message without one
       const Answer without = run_with(step);
       INFO(with.error << without.error);
       REQUIRE(without.status != 2);

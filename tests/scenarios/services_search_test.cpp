@@ -72,10 +72,34 @@ TEST_CASE("a held delivery reorders two queues of a worker with one thread") {
 }
 
 TEST_CASE("a hold outlasts a delay, unless the file assumes a shorter pause") {
-  // After its `ack_timeout` of 30 min, the broker would deliver the held message again.
-  const std::string late = patched(kTwoEvents, R"({"board": {"packers": {"delay": "10 min"}}})");
+  // After its `ack_timeout` of 30 min, the broker delivers a message again that is held on its link.
+  const std::string late = patched(kTwoEvents, R"({"board": {"packers": {"delay": "2 h"}}})");
   CHECK(fails_under_slow_faults(late));
   CHECK_FALSE(fails_under_slow_faults(patched(late, R"({"search": {"assume": {"pause": "1 min"}}})")));
+}
+
+TEST_CASE("a message that waits in its queue is overtaken there only if the queue keeps no order") {
+  const std::string one_queue = patched(kTwoEvents, R"({"board": {"web": {"topic": "order/paid"},
+    "packers": {"delay": "2 h", "topic": "order/packed"},
+    "shipping": {"handlers": {"paid": null, "packed": null,
+      "order/paid": [{"step": "status", "from": "new", "becomes": "paid"}, "ack"],
+      "order/packed": [{"step": "status", "from": "paid", "becomes": "shipped"}, "ack"]}}}})");
+  CHECK_FALSE(fails_under_slow_faults(one_queue));
+  const std::string with_leases = patched(one_queue, R"({"board": {"bus": {"redelivery": "lease"}},
+    "links": [{"from": ["web", "packers"], "to": "bus", "protocol": "http1"},
+              {"from": "bus", "to": "shipping", "protocol": "http1"}]})");
+  CHECK(fails_under_slow_faults(with_leases));
+}
+
+TEST_CASE("a fault in a file holds a message in its queue, without a redelivery") {
+  const Answer run = ackboard_says({"run", "-", "--format", "json"}, patched(kTwoEvents, R"({"faults": [
+    {"kind": "slow", "link": "bus->shipping", "what": "delivery", "topic": "paid", "job": 1, "by": "2 h",
+     "in_queue": true}], "goals": {"redeliveries": "none"}})"));
+  CHECK(run.status == 1);
+  const nlohmann::json measures =
+      nlohmann::json::parse(run.out).at("files").at(0).at("variants").at(0).at("measures");
+  CHECK(measures.at("redeliveries").at("value") == 0);
+  CHECK(measures.at("lost_writes").at("value") == 1);  // the job never becomes `shipped`
 }
 
 TEST_CASE("a case that debits nothing does not hide a race for the last debit") {

@@ -66,6 +66,7 @@ class Sample {
     state.relayed.resize(1);
     state.known.resize(1);
     state.enqueued.resize(1);
+    state.held_until.resize(1);
     state.outbox.resize(1);
     state.record.resize(1);
     state.keys.resize(1);
@@ -213,11 +214,12 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          next_polled, last_sent);
 
   State& state = sample.state;
-  sample.check(
-      "fingerprint", "skipped known enqueued fault_hits attempt_counts",
-      "attempt_counts, now, skipped, known, enqueued, record, load, next_consumer, fault_hits, fingerprint",
-      state.attempt_counts[0], state.now, state.skipped, state.known[0], state.enqueued[0], state.record[0],
-      state.load[0], state.next_consumer[0], state.fault_hits[0], state.fingerprint);
+  sample.check("fingerprint", "skipped known enqueued held_until fault_hits attempt_counts",
+               "attempt_counts, now, skipped, known, enqueued, held_until, record, load, next_consumer, "
+               "fault_hits, fingerprint",
+               state.attempt_counts[0], state.now, state.skipped, state.known[0], state.enqueued[0],
+               state.held_until[0], state.record[0], state.load[0], state.next_consumer[0],
+               state.fault_hits[0], state.fingerprint);
 }
 
 TEST_CASE("the outcome hash has the age of a message only until it is settled") {

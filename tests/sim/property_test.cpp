@@ -109,13 +109,16 @@ TEST_CASE("a claim that never expires and is never released stops every repeat",
     REQUIRE(broken(lasting_claim_stops_every_repeat, number).empty());
 }
 
-TEST_CASE("the random designs use every event of webhooks, claims, time limits, order and load", "[large]") {
+TEST_CASE("the random designs use every event of webhooks, claims, time limits, order, load and topics",
+          "[large]") {
   std::set<std::string_view> seen;
-  for (std::uint64_t number = kDesigns; number < kDesigns + kDesignBoards; ++number) {
-    const Sample sample(number);
-    Simulation simulation(sample.board);
-    simulation.run(sample.options());
-    for (const Entry& entry : simulation.trace()) seen.insert(name_of(entry.what));
+  for (const auto& [first, count] : {std::pair(kDesigns, kDesignBoards), {kServices, kServiceBoards}}) {
+    for (std::uint64_t number = first; number < first + count; ++number) {
+      const Sample sample(number);
+      Simulation simulation(sample.board);
+      simulation.run(sample.options());
+      for (const Entry& entry : simulation.trace()) seen.insert(name_of(entry.what));
+    }
   }
   for (const EventKind& kind : event_kinds()) {
     INFO(kind.name);

@@ -22,10 +22,6 @@ constexpr std::uint64_t kSingleFaultsOfFirstJobs = 400;
 constexpr std::uint32_t kMostJobsOfEndlessRun = 200;
 constexpr Duration kLongAfterBurst = 1h;
 
-std::uint32_t cases_of(const Part& producer) {
-  return std::max(static_cast<std::uint32_t>(producer.cases.size()), 1U);
-}
-
 bool case_applies(const EndRules& rules, std::size_t effect) {
   return rules.reachable[effect] && (!rules.spared[effect] || rules.undone[effect]);
 }
@@ -47,7 +43,7 @@ std::int64_t cases_with_total(const Board& board, const Part& producer) {
 // How often the jobs of that producer apply the effect if each does so once. An empty name means all effects.
 std::int64_t effects_once_each(const Board& board, const Part& producer, std::string_view name) {
   const JobGroup& group = board.groups[index(producer.group)];
-  const std::uint32_t cases = cases_of(producer);
+  const std::uint32_t cases = producer.case_count();
   std::int64_t sum = 0;
   for (std::uint32_t job_case = 0; job_case < cases; ++job_case) {
     const EndRules& rules = group.end_rules[producer.first_rules + job_case];
@@ -89,7 +85,7 @@ bool is_in_burst(Scope scope, PartId producer) {
 
 // One producer can be both the first and the second.
 std::vector<Duration> arrivals_in(const Board& board, Scope scope, PartId producer) {
-  const std::size_t cases = cases_of(board.parts[index(producer)]);
+  const std::size_t cases = board.parts[index(producer)].case_count();
   std::vector<Duration> arrivals;
   if (!is_in_burst(scope, producer)) arrivals.assign(cases, scope.lead + kLongAfterBurst);
   if (scope.first == kNoPart || producer == scope.first) arrivals.assign(scope.jobs * cases, 0s);
@@ -120,7 +116,7 @@ void move_first_jobs(const Board& board, Duration arrival, Node& document) {
   for (const Part& part : board.parts) {
     if (part.role != Role::publisher || part.follows != kNoPart) continue;
     Node times = empty_node(Node::Kind::array);
-    for (std::uint32_t job = 0; job < cases_of(part); ++job)
+    for (std::uint32_t job = 0; job < part.case_count(); ++job)
       times.items.push_back(string_node(exact_text(first_arrival(part) + shift)));
     set_member(object_at(object_at(document, "board"), part.drafted), "arrivals", std::move(times));
   }
@@ -146,8 +142,8 @@ std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scop
     const Part& users = board.parts[index(id)];
     const std::int64_t debit = -users.amount;
     if (debit <= 0 || !is_in_burst(scope, id)) continue;
-    in_burst +=
-        debit * std::ssize(arrivals_in(board, scope, id)) / cases_of(users) * cases_with_total(board, users);
+    in_burst += debit * std::ssize(arrivals_in(board, scope, id)) / users.case_count() *
+                cases_with_total(board, users);
     smallest = std::min(smallest, debit);
     largest = std::max(largest, debit);
   }
@@ -208,7 +204,8 @@ SearchSize size_of_search(const Variant& variant, SearchOptions options) {
 std::string scope_words(Scope scope, const Board& board) {
   const auto jobs_of = [&](PartId id) {
     const Part& producer = board.parts[index(id)];
-    return counted(std::uint64_t{scope.jobs} * cases_of(producer), "job") + " of `" + producer.drafted + '`';
+    return counted(std::uint64_t{scope.jobs} * producer.case_count(), "job") + " of `" + producer.drafted +
+           '`';
   };
   if (scope.second != kNoPart && scope.second == scope.first)
     return (board.parts[index(scope.first)].cases.empty() ? "2 jobs of one entity, "
