@@ -19,8 +19,7 @@ namespace {
 [[maybe_unused]] void report_crash(int /*signal*/) {
   constexpr std::string_view kText =
       "\nackboard: internal error: Ackboard crashed. This is a bug in Ackboard, and not in your code. "
-      "Please report it with your command.\nIf a trial had copied files of yours, the next one in this "
-      "folder names the copies.\n";
+      "Please report it with your command.\n";
   std::ignore = write(STDERR_FILENO, kText.data(), kText.size());
   _exit(static_cast<int>(ackboard::ExitStatus::internal_fault));
 }

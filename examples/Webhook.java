@@ -28,8 +28,10 @@ public class Webhook {
     static void handle(HttpExchange exchange) throws IOException {
         int status = 500; // a failure causes a redelivery
         try {
-            Matcher order = ORDER.matcher(new String(exchange.getRequestBody().readAllBytes()));
-            if (order.find() && charge(order.group(1))) status = 200;
+            String event = new String(exchange.getRequestBody().readAllBytes());
+            Matcher order = ORDER.matcher(event);
+            if (!event.contains("\"payment_intent.succeeded\"")) status = 200; // another type of event
+            else if (order.find() && charge(order.group(1))) status = 200;
         } catch (IOException | InterruptedException error) {
             System.err.println("not charged: " + error.getMessage());
         }

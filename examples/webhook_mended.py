@@ -47,9 +47,11 @@ class Webhook(BaseHTTPRequestHandler):
             self.send_response(400)
             self.end_headers()
             return
-        order = json.loads(body)["data"]["object"]["metadata"]["order_id"]
-        charge(order)
-        ship_once(order)
+        event = json.loads(body)
+        if event["type"] == "payment_intent.succeeded":  # an endpoint may be subscribed to other types too
+            order = event["data"]["object"]["metadata"]["order_id"]
+            charge(order)
+            ship_once(order)
         self.send_response(200)  # respond last, so that any earlier failure causes a redelivery
         self.end_headers()
 

@@ -14,12 +14,18 @@ async function charge(order) {
 async function main() {
   const channel = await (await amqp.connect(process.env.AMQP_URL)).createChannel();
   await channel.assertQueue("payments", { durable: true });
-  await channel.consume("payments", (message) =>
-    charge(JSON.parse(message.content).order_id).then(
+  await channel.consume("payments", (message) => {
+    let order;
+    try {
+      order = JSON.parse(message.content).order_id;
+    } catch {
+      return channel.reject(message, false); // no retry makes it readable
+    }
+    charge(order).then(
       () => channel.ack(message),
       () => channel.nack(message), // requeue it
-    ),
-  );
+    );
+  });
 }
 
 main();

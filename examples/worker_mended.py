@@ -19,7 +19,12 @@ def charge(order):
 
 
 def handle(channel, method, _, body):
-    charge(json.loads(body)["order_id"])
+    try:
+        order = json.loads(body)["order_id"]
+    except (ValueError, KeyError):
+        channel.basic_reject(method.delivery_tag, requeue=False)  # no retry makes it readable
+        return
+    charge(order)
     channel.basic_ack(method.delivery_tag)
 
 

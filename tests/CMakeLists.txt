@@ -45,7 +45,12 @@ set_tests_properties("every level is a good one" PROPERTIES LABELS $<IF:$<BOOL:$
                      TIMEOUT 7200 ${ackboard_computes} COST 50)
 
 if(ackboard_has_try)
-  foreach(part Files Outside Dependencies OtherOwners RandomChanges)
+  foreach(part Home Outside Temporary Signals FullDisk RandomChanges)
+    ackboard_script_test("around a user's workspace: ${part}" extended-try try/surroundings.py $<TARGET_FILE:ackboard> ${part})
+    ackboard_script_test("around a user's workspace without namespaces: ${part}" extended-try try/without_namespaces.py
+                         "${CMAKE_CURRENT_SOURCE_DIR}/try/surroundings.py" $<TARGET_FILE:ackboard> ${part})
+  endforeach()
+  foreach(part Files Edits Dependencies OtherOwners)
     ackboard_script_test("a user's workspace: ${part}" extended-try try/workspace.py $<TARGET_FILE:ackboard> ${part})
     ackboard_script_test("a user's workspace without namespaces: ${part}" extended-try try/without_namespaces.py
                          "${CMAKE_CURRENT_SOURCE_DIR}/try/workspace.py" $<TARGET_FILE:ackboard> ${part})
@@ -74,6 +79,10 @@ if(ackboard_has_try)
     ackboard_script_test("a user's workspace: ${part}" extended-try try/workspace.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   ackboard_script_test("a user's workspace: LongFiles" long try/workspace.py $<TARGET_FILE:ackboard> LongFiles)
+  ackboard_script_test("a user's workspace without namespaces: launchers" long try/without_namespaces.py
+                       "${CMAKE_CURRENT_SOURCE_DIR}/try/launchers.py" $<TARGET_FILE:ackboard>)
+  ackboard_script_test("known risks prevent a pass" extended-try try/known_risks.py $<TARGET_FILE:ackboard> Risks)
+  ackboard_script_test("known risks prevent a pass: Shopify's timeout" long try/known_risks.py $<TARGET_FILE:ackboard> Timeouts)
   foreach(part Inherited StoredSecrets Secrets SqlSecrets Settings Limits)
     ackboard_script_test("the command try: ${part}" extended-try try/safety.py $<TARGET_FILE:ackboard> ${part})
   endforeach()

@@ -120,9 +120,6 @@ inline constexpr std::array kCommonOptions{
                "Judge an exercise: stop at the first failure, and keep the contract as it is",
                "The level of an exercise. Its trial stops at the first failure, and its contract cannot be "
                "reviewed."},
-    OptionSpec{"strict", "", "Fail if an unreadable message holds up good ones",
-               "Whether it is a failure that an unreadable message holds up good ones.",
-               OptionSpec::Scope::portable, OptionSpec::Form::flag},
     OptionSpec{"exhaustive", "",
                "Inject every single fault into each payment, even if it is like another one",
                "Whether to inject every single fault into each payment, even if it is like another one.",

@@ -70,6 +70,7 @@ struct TrialOptions {
   // or the name of a --proxy.
   std::set<std::string> started_servers;
   std::optional<CopyBounds> copy;
+  std::set<std::string> private_folders;  // set by run_trial(): see Protection::missing_folder()
   bool locates = false;  // after the verdict, failures run again to find their lines in the consumer's code
   // Variables for the shell commands of options, such as the address of a temporary database.
   std::vector<std::pair<std::string, std::string>> command_environment;

@@ -51,7 +51,7 @@ void set_try_help(CLI::App& app) {
        {"Say what the trial may touch",
         "--allow-host --stateless --disposable --view --keep-files --unprotected"},
        {"Say what is right",
-        "--contract --accept --compare --effects --effect --state --may-refuse --strict --exercise"},
+        "--contract --accept --compare --effects --effect --state --may-refuse --exercise"},
        {"Choose faults",
         "--fail-fast --keep-going --skip --faults --exhaustive --jobs --wait --watch --horizon --outage "
         "--real-time --fresh"},

@@ -16,6 +16,6 @@ def handler(event: dict[str, Any], context: object) -> dict[str, Any]:
     for record in event["Records"]:
         try:
             charge(json.loads(record["body"])["order_id"])
-        except OSError:
+        except (OSError, ValueError, KeyError):  # an unreadable message must not fail its whole batch
             failures.append({"itemIdentifier": record["messageId"]})
     return {"batchItemFailures": failures}

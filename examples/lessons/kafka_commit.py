@@ -16,7 +16,11 @@ from shop import Payment
 
 def handle_once(record: Any) -> None:
     """Retries here, because the commit of a later record would skip this one."""
-    message = json.loads(record.value())
+    try:
+        message = json.loads(record.value())
+    except ValueError:
+        print("skipped an unreadable record at offset", record.offset())  # or it would block its partition
+        return
     while True:
         with contextlib.suppress(OSError):
             charge(Payment(message["payment_id"], "", message["amount"]))

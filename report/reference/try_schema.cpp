@@ -34,6 +34,11 @@ Json try_schema() {
       {"optional", {{"description", "Whether the message may never come."}, {"type", "boolean"}}},
       {"path", words_schema("The path of the request, instead of the usual one.")},
       {"method", words_schema("The method of the request. The default is POST.")}};
+  members["strict"] = {
+      {"description",
+       "It has no effect, because every trial fails if an unreadable message holds up good ones."},
+      {"type", "boolean"},
+      {"deprecated", true}};
   members["payload"]["type"].push_back("array");  // the arguments of a task
   members["sequence"].update(
       {{"type", {"array", "string"}},

@@ -39,8 +39,7 @@ class Local(Workspace):
         output = self.probe(2, "import credits")
         self.assertRegex(output, f"connection to 127.0.0.1:{port}, at credits.py:2. .*--proxy NAME=127.0.0.1:{port}")
         self.assertFalse(was_reached(decoy))
-        for options in (remedy(output, "--allow-host"), remedy(output, "--stateless"), ("--allow-host", "localhost"),
-                        ("--env", f"CACHE=redis://localhost:{port}/1")):
+        for options in (remedy(output, "--allow-host"), remedy(output, "--stateless"), ("--allow-host", "localhost")):
             with self.subTest(options):
                 self.probe(PROBED, "import credits", *options)
                 self.assertTrue(was_reached(decoy))
@@ -54,6 +53,17 @@ class Local(Workspace):
             self.start(*JOB, "--probe", *options, *RUN, ALWAYS=ignoring_errors(connect("127.0.0.1", port)),
                        CACHE_URL=f"redis://localhost:{port}")
             self.assertIn("the server of CACHE_URL", self.finish(2))
+        self.assertFalse(was_reached(decoy))
+
+    def test_a_variable_of_env_opens_nothing(self):
+        decoy, port = self.listener()
+        attempt = ignoring_errors(connect("127.0.0.1", port))
+        (self.folder / "seed.py").write_text("import socket\n" + attempt)
+        for variables in ((f"CRM_URL=http://localhost:{port}/a",), ("CRM_HOST=127.0.0.1", f"CRM_PORT={port}")):
+            options = [word for each in variables for word in ("--env", each)]
+            self.assertRegex(self.probe(2, attempt, *options), "your consumer's connection .* CRM_[A-Z]+ in --env")
+            self.assertIn("your --migrate command's connection",
+                          self.probe(2, "", *options, "--migrate", "python3 seed.py"))
         self.assertFalse(was_reached(decoy))
 
     def test_a_later_run_is_denied_too(self):
@@ -174,7 +184,9 @@ with psycopg2.connect(os.environ['ADDRESS']) as link: link.cursor().execute('tru
         self.assertIn(f"denied your consumer's use of the database {own},", output)
         for command in (f"psql -c 'drop database if exists {own}'", f"until psql -d {own} -c ''; do sleep 1; done"):
             self.assertIn(f"database {own},", self.probe(2, "", "--database", database, "--migrate", command))
-        others = ("--env", f"REPORTS={server}/reports", "--env", f"SITE=http://localhost:1/{own}")
+        others = ("--env", f"REPORTS={server}/{own}")
+        self.assertIn(f"command's use of the database {own},",
+                      self.probe(2, "", "--database", database, *others, "--migrate", 'psql "$REPORTS" -c ""'))
         self.assertIn(f"consumer's use of the database {own},",
                       self.probe(2, "import reset", "--database", database, *others, ADDRESS=f"{server}/{own}"))
         copy = f"pg_dump {server}/{own} | PGSSLMODE=require psql -v ON_ERROR_STOP=1"

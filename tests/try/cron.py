@@ -5,7 +5,7 @@ import subprocess
 import sys
 
 import suite
-from folder_trials import GUESTS, STRICT, FolderTrials
+from folder_trials import AT_ONCE, GUESTS, STRICT, FolderTrials
 
 SCHEMA = ("create table loans (id text, is_charged boolean default false); create table fees (loan text, cents int);"
           "create table locks (name text primary key, until float)")
@@ -19,6 +19,8 @@ class Trials(FolderTrials):
     def trial(self, status, habits, *options, reset=""):
         self.new_folder()
         subprocess.run(["sqlite3", self.folder / "shop.db", SCHEMA], check=True)
+        if status == 0 and "--contract" not in options:
+            options += STRICT if "--every" in options else AT_ONCE
         return self.run_try(status, "--cron", "--jobs", "1", "--setup", f'sqlite3 shop.db "{reset}{DUE}"', *options,
                             "--", sys.executable, "-S", GUESTS / "billing_run.py", *habits.split())
 
@@ -44,7 +46,7 @@ class Runs(Trials):
         self.assertEqual([step.rpartition(" ")[2] for step in steps if "insert into fees" in step], ["[job.py:4]"] * 2)
 
     def test_a_claim_passes_also_from_a_settings_file(self):
-        self.trial(0, "claims", *STRICT, "--save", "trial.json")
+        self.trial(0, "claims", "--save", "trial.json")
         self.assertLessEqual({"second run after the exit", "backlog at the start", "fail before the SQLite write"},
                              self.faults("holds"))
         self.run_try(0, "trial.json", *CRASH)
@@ -62,10 +64,16 @@ class Runs(Trials):
         self.assertIn("stops all later runs", self.trial(1, "lock_file", *CRASH))
         self.assertIn("within 16 min", self.trial(0, "lease", *LEASED_CRASH))
 
+    def test_a_run_must_be_safe_when_it_outlasts_its_lock(self):
+        pause = ("--fault", "twin before the 3rd SQLite write of job 1")
+        self.assertIn("stays paused for 16 min", self.trial(1, "lease", *pause))
+        self.trial(0, "lease claims", *pause)
+        self.trial(0, "flock", "--fault", "twin before the SQLite write of job 1")
+
     def test_the_program_can_create_the_tables_for_the_setup(self):
         self.new_folder()
         job = f"test -s shop.db || sqlite3 shop.db '{SCHEMA}'; {sys.executable} -S {GUESTS}/billing_run.py claims"
-        self.run_try(0, "--cron", "--jobs", "1", "--setup", f'sqlite3 shop.db "{DUE}"', *CRASH, "--", "sh", "-c", job)
+        self.run_try(0, "--cron", "--jobs", "1", "--setup", f'sqlite3 shop.db "{DUE}"', *AT_ONCE, *CRASH, "--", "sh", "-c", job)
         self.assertIn("--setup", self.run_try(2, "--cron", "--setup", "false {id}", "--", "sh", "-c", job))
 
     def test_only_time_tells_a_sleeping_run_from_a_timer(self):
@@ -90,9 +98,15 @@ class Runs(Trials):
 
 class Locks(Trials):
     def test_correct_locks(self):
-        for habits in ("flock", "flock waits takes_one", "lock_file expires", "lease"):
+        for habits in ("flock", "flock waits takes_one", "lock_file expires claims", "lease claims"):
             with self.subTest(habits):
-                self.trial(0, habits, *STRICT)
+                self.trial(0, habits)
+
+    def test_a_lock_that_expires_is_not_enough(self):
+        for habits, options in (("lock_file expires", ()), ("lease", ("--quick",)), ("lease", ("--every", "1h"))):
+            with self.subTest(habits, options=options):
+                self.assertIn("stays paused", self.trial(1, habits, *options))
+        self.trial(0, "lease claims mails", "--smtp", "--quick")
 
     def test_a_lock_that_stays_ends_the_trial(self):
         self.assertIn("remains in locks", self.trial(1, "lock_row"))
@@ -159,7 +173,7 @@ class Effects(Trials):
         self.trial(1, "flock charges no_key", "--fault", "kill after the charge of job 1")
 
     def test_only_a_crash_may_repeat_a_mail(self):
-        self.trial(0, "flock mails", "--smtp", "--quick", *STRICT)
+        self.trial(0, "flock mails", "--smtp", "--quick")
         self.trial(1, "claims mails", "--smtp", "--fault", "twin before the mail of job 1")
 
     def test_commands_count_the_effects(self):
@@ -170,7 +184,8 @@ class Effects(Trials):
 
     def test_redis(self):
         redis = ("--proxy", "redis=temporary", "--env", "LOCK_PORT={redis_port}", "--quick")
-        self.trial(0, "redis expires", *redis)
+        self.trial(0, "redis expires claims", *redis)
+        self.trial(1, "redis expires", *redis)
         self.trial(1, "redis", *redis)
 
 

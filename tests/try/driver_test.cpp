@@ -357,16 +357,14 @@ TEST_CASE("driver: an error can hit a job that the fault-free run does not have"
   CHECK(run->absorbed_error == retries_itself);
 }
 
-TEST_CASE("driver: retrying a declined or unreadable message is a policy, but losing its neighbors is not") {
-  ScriptedTrial lenient(retries_everything), strict(retries_everything);
-  const TrialAnswer answer = lenient.run();
-  CHECK(decisive_run(answer) == nullptr);
-  CHECK(has_start(answer.notes, "An unreadable message holds up good ones"));
-  const Run& declined = lenient.history.runs.back();
+TEST_CASE("driver: retrying a declined message is a policy, but an unreadable one must let the others pass") {
+  ScriptedTrial declining(retries_everything), blocking(retries_everything);
+  declining.options.settings["skip"] = "unreadable";
+  CHECK(decisive_run(declining.run()) == nullptr);
+  const Run& declined = declining.history.runs.back();
   CHECK((declined.is_blocked && declined.jobs.front().charges.empty()));
-  CHECK(lenient.loop.since(declined.start) < 3s);
-  strict.options.settings["strict"] = "true";
-  CHECK(strict.run().rows.back().found == "payment 3 is held up by the unreadable message");
+  CHECK(declining.loop.since(declined.start) < 3s);
+  CHECK(blocking.run().rows.back().found == "payment 3 is held up by the unreadable message");
   CHECK(result_of(drops_all_after_unreadable) ==
         "fails unreadable at the delivery of job 2: payment 3 never charged");
 }

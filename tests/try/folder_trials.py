@@ -10,6 +10,7 @@ from pathlib import Path
 ACKBOARD = os.path.abspath(sys.argv.pop(1))
 GUESTS = Path(__file__).resolve().parent / "guests"
 STRICT = ("--contract", "{}")
+AT_ONCE = ("--contract", '{"accept": {"rerun at once": ["assumed"]}}')  # for --cron without --every
 
 
 class FolderTrials(unittest.TestCase):

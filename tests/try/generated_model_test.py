@@ -81,8 +81,11 @@ class Model(unittest.TestCase):
         self.assertEqual(verdict([step("mutex", leaks_after=["declined"]), CHARGE], errors={"declined": "drop"}),
                          "a payment beside a declined one: no progress")
 
-    def test_an_unreadable_message_may_block_but_not_lose_its_neighbours(self):
-        self.assertEqual(verdict([CHARGE], "kafka", batch={"unreadable": "fail"}), "correct")
+    def test_an_unreadable_message_may_neither_block_nor_lose_its_neighbours(self):
+        alone = {"unreadable": "fail", "after_failure": "continue"}
+        self.assertEqual(verdict([CHARGE], "lambda", batch=alone), "correct")
+        self.assertEqual(verdict([CHARGE], "kafka", batch=alone | {"after_failure": "fail_rest"}),
+                         "an unreadable message: no progress")
         self.assertIn("an unreadable message", verdict([CHARGE], "kafka", batch={"unreadable": "drop_rest"}))
 
     def test_a_retry_is_published_before_the_acknowledgment(self):

@@ -5,6 +5,7 @@
 
 #include "tests/support/temporary_folder.hpp"
 #include "tests/try/sdk.hpp"
+#include "tests/try/shared_file.hpp"
 #include "try/sources/webhook/signature.hpp"
 
 using namespace ackboard::trial;
@@ -142,15 +143,15 @@ TEST_CASE("a live key stops the trial before the consumer starts") {
   const TemporaryFolder folder, project;
   const std::string key = std::string("sk_live") + "_MadeUp";
   TrialOptions options = killed_after_charge({"touch", ""});
-  options.command.back() = folder.file("started");
+  options.command.back() = shared_file(folder, "started");
   const auto is_refused = [&](const std::string& place) {
     const std::string error = result_of(options);
     return mentions(error, place + " contains a live API key") && error.find(key) == error.npos &&
-           !std::filesystem::exists(folder.file("started"));
+           !std::filesystem::exists(options.command.back());
   };
   const auto starts = [&] {
     result_of(options);
-    return std::filesystem::remove(folder.file("started"));
+    return std::filesystem::remove(options.command.back());
   };
   options.environment = {{"CONFIG", R"({"key": ")" + key + R"("})"}};
   CHECK(is_refused("the variable CONFIG"));

@@ -6,7 +6,6 @@ Trials get an overlay if the system allows one. Under without_namespaces.py, the
 import contextlib
 import json
 import os
-import random
 import shutil
 import signal
 import sqlite3
@@ -18,10 +17,8 @@ from pathlib import Path
 import suite
 import without_namespaces
 from folder_trials import GUESTS
-from workspace_case import DATABASE, JOB, PROBED, REDIS, RUN, SKIPS, Workspace, contents_of, renewals
+from workspace_case import DATABASE, HAS_OVERLAY, JOB, PROBED, REDIS, RUN, SKIPS, Workspace, contents_of, renewals
 
-HAS_OVERLAY = subprocess.run(["unshare", "--user", "--map-root-user", "--mount", "true"],
-                             capture_output=True).returncode == 0
 CLEANUP = "shutil.rmtree('uploads'); Path('README.md').write_text('future')"
 
 
@@ -108,7 +105,7 @@ except PermissionError: pass""")
         moved = self.folder.rename(self.home / "moved")
         subprocess.run(["cp", "-a", moved, self.folder], check=True)
         self.resume()
-        self.finish(2 if HAS_OVERLAY else 0)  # a copy gets its own path in the variable
+        self.finish(0)
         self.assertEqual([contents_of(moved), contents_of(self.folder)], [self.before] * 2)
 
     def test_a_second_trial_runs_beside_the_first(self):
@@ -152,55 +149,22 @@ raise SystemExit('stopped in ' + os.path.abspath('here'))"""
             self.assertEqual("which is your real file" in output, not HAS_OVERLAY)
 
 
-class Outside(Workspace):
-    def setUp(self):
-        super().setUp()
-        self.data = self.home / "data"
-        (self.data / "folder").mkdir(parents=True)
-        (self.data / "folder/old").write_text("mine")
-        (self.folder / "linked").symlink_to(self.data / "folder")
-
-    def test_no_change_reaches_an_older_file_and_the_error_names_a_remedy_that_works(self):
-        for change in ("open(old, 'a').write('new')", "old.unlink()", "old.rename('here')", "os.truncate(old, 0)",
-                       "old.chmod(0o400)", "Path('linked/old').write_text('new')",
-                       "new = old.with_name('new'); new.touch(); new.replace(old)"):
-            with self.subTest(change):
-                code = f"old = Path(os.environ['OLD'])\nif once(): {change}".replace("'here'", "old.with_name('here')")
-                (self.data / "folder/new").unlink(missing_ok=True)
-                output = self.probe(2, code, OLD=str(self.data / "folder/old"))
-                self.assertRegex(output, f"change to {self.data}/folder/old.* --view {self.data}/folder")
-                (self.data / "folder/new").unlink(missing_ok=True)
-                before = contents_of(self.data)
-                self.probe(PROBED, code, "--view", self.data / "folder", OLD=str(self.data / "folder/old"))
-                self.assertEqual(contents_of(self.data), before)
-                self.assertEqual((before["folder/old"][-1], before["folder/old"][0] & 0o200), (b"mine", 0o200))
-
-    def test_neither_a_folder_nor_a_second_name_gives_access(self):
-        self.assertIn("change to", self.probe(2, f"os.rename('{self.data}/folder', '{self.data}/gone')"))
-        link = f"os.link('{self.data}/folder/old', '{self.data}/second')"
-        self.assertIn("cross-device", self.run_try(2, *JOB, *RUN, ALWAYS=link))
-        self.assertEqual(os.listdir(self.data), ["folder"])
-
-    def test_a_file_that_the_developer_saves_during_the_trial_is_protected_too(self):
-        self.start(*JOB, "--probe", *RUN, ALWAYS=f"pause(); os.remove('{self.data}/fresh')")
+class Edits(Workspace):
+    def edit_during_trial(self, status, name):
+        self.start(*JOB, *SKIPS, *RUN, LATER="pause(); import module")
         self.until_paused()
-        (self.data / "fresh").write_text("mine")
+        (self.folder / name).write_text("raise SystemExit(")
         self.resume()
-        self.assertIn("was not created by this trial", self.finish(2))
-        self.assertEqual((self.data / "fresh").read_text(), "mine")
+        return self.finish(status)
 
-    def test_new_files_and_caches_may_change(self):
-        (self.home / ".cache").mkdir()
-        (self.home / ".cache/index").write_text("old")
-        names = ".cache/index", "data/new", "data/new"
-        self.probe(PROBED, f"for name in {names}: (Path.home() / name).write_text('new')")
-        self.assertEqual([(self.home / name).read_text() for name in (".cache/index", "data/new")], ["new", "new"])
+    def test_the_verdict_is_that_of_the_code_at_the_start(self):
+        self.place.add_old_file("module.py", b"")
+        self.edit_during_trial(0, "tidy_job.py")
 
-    def test_a_command_is_denied_too(self):
-        for option in ("--migrate", "--effects"):
-            output = self.probe(2, "", option, f"rm {self.data}/folder/old")
-            self.assertIn(f"denied your {option} command's change", output)
-        self.assertEqual((self.data / "folder/old").read_text(), "mine")
+    def test_an_overlay_names_an_edited_file_that_is_too_large_to_freeze(self):
+        self.place.add_old_file("module.py", b"#" * 2 ** 21)
+        output = self.edit_during_trial(2 if HAS_OVERLAY else 0, "module.py")
+        self.assertEqual("module.py was changed during the trial" in output, HAS_OVERLAY)
 
 
 class Dependencies(Workspace):
@@ -304,9 +268,11 @@ assert not os.access('moved', os.W_OK) or os.geteuid() == 0"""
         self.probe(PROBED, self.CHANGES + """
 assert os.stat('of_user/file').st_uid == 4241 and Path('/proc/self/uid_map').read_text().split()[2] != '1'""")
 
-    @unittest.skipUnless(subprocess.run("d=$(mktemp -d); mount -t tmpfs t $d && umount $d; s=$?; rmdir $d; exit $s",
-                                        shell=True, capture_output=True).returncode == 0, suite.NO_NAMESPACES)
+    @unittest.skipUnless(subprocess.run(["unshare", "--mount", "mount", "-t", "tmpfs", "t", "/mnt"],
+                                        capture_output=True).returncode == 0, suite.NO_NAMESPACES)
     def test_a_mount_below_the_project_is_in_the_view(self):
+        os.unshare(os.CLONE_NEWNS)  # the mount would keep the trials of other tests from covering /tmp
+        subprocess.run(["mount", "--make-rprivate", "/"], check=True)
         subprocess.run(["mount", "-t", "tmpfs", "volume", self.folder / "uploads"], check=True)
         self.addCleanup(subprocess.run, ["umount", self.folder / "uploads"], check=True)
         (self.folder / "uploads/mounted").write_text("mine")
@@ -344,34 +310,6 @@ class Unprotected(Workspace):
         self.start(*JOB, *SKIPS, "--unprotected", *RUN, LATER=CLEANUP)
         self.finish(0)
         self.assertEqual(len(self.place.damage()), 2)
-
-
-class RandomChanges(Workspace):
-    """guests/random_changes.py changes files at random, and the trial ends in one of four ways."""
-    SEEDS = range(16)
-
-    def test_the_project_is_byte_for_byte_what_it_was(self):
-        changes = 0
-        for seed in self.SEEDS:
-            with self.subTest(seed=seed):
-                self.move_in()
-                chance = random.Random(seed)
-                for number in range(30):
-                    self.place.add_old_file(f"d{number % 3}/e{number % 5}/f{number}", chance.randbytes(number * 99))
-                (self.folder / "d0/absolute").symlink_to(self.folder / "d1")
-                (self.folder / "d2/relative").symlink_to("../README.md")
-                shutil.copy(GUESTS / "random_changes.py", self.home)
-                self.start(*JOB, "--probe", "--", "python3", self.home / "random_changes.py", str(seed),
-                           str(self.folder)[::-1])
-                self.until(lambda: (self.home / "changes").exists() or self.trial.poll() is not None)
-                if ending := (None, signal.SIGKILL, signal.SIGINT, signal.SIGTERM)[seed % 4]:
-                    time.sleep(chance.random() / 5)
-                    self.trial.send_signal(ending)
-                self.trial.communicate()
-                self.until(lambda: not list((self.home / "tmp").iterdir()))
-                self.assert_untouched()
-                changes += (self.home / "changes").stat().st_size
-        self.assertGreater(changes, 50 * len(self.SEEDS))
 
 
 class LongFiles(Workspace):

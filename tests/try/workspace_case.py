@@ -7,18 +7,24 @@ import signal
 import socket
 import sqlite3
 import subprocess
+import tempfile
 import time
 import unittest
+from pathlib import Path
 
-from folder_trials import ACKBOARD, GUESTS
+from folder_trials import ACKBOARD, AT_ONCE, GUESTS
 from lived_in import LivedIn
 
-JOB = ("--cron", "--jobs", "1", "--setup", "python3 tidy_job.py {id}")
+JOB = ("--cron", *AT_ONCE, "--jobs", "1", "--setup", "python3 tidy_job.py {id}")
 SKIPS = ("--fault", "kill before the charge of job 1")
 RUN = ("--", "python3", "tidy_job.py")
 REDIS = ("--proxy", "redis=temporary")
 DATABASE = ("--database", "temporary")
 PROBED = 3  # the status of a probe that ran to its end
+
+
+HAS_OVERLAY = subprocess.run(["unshare", "--user", "--map-root-user", "--mount", "true"],
+                             capture_output=True).returncode == 0
 
 
 def contents_of(folder):
@@ -47,10 +53,23 @@ class Workspace(unittest.TestCase):
         self.place = self.enterContext(LivedIn(ACKBOARD, *urls))
         self.folder, self.home = self.place.folder, self.place.home
         self.kept = self.home / "kept"
-        self.place.environment.update(STARTED=str(time.time()), TMPDIR=str(self.home / "tmp"), SIGNALS=str(self.home))
+        self.signals = self.home / ".npm"  # a test and its trial share only a known cache
+        self.signals.mkdir()
+        self.place.environment.update(STARTED=str(time.time()), TMPDIR=str(self.home / "tmp"),
+                                      SIGNALS=str(self.signals))
         for name in ("tidy_job.py", "dotenv_tasks.py"):
             shutil.copy(GUESTS / name, self.folder)
         self.prepare = lambda: None  # runs after the user has got all files
+
+    def outside_folder(self, mode=0o755):
+        """Needs root. The user owns the new folder, which lies neither at home nor in a temporary folder."""
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="ackboard-test-", dir="/var/lib")))
+        os.chown(folder, self.place.account.pw_uid, self.place.account.pw_gid)
+        folder.chmod(mode)
+        return folder
+
+    def give_to_user(self, folder):
+        subprocess.run(["chown", "-hR", f"{self.place.account.pw_uid}:{self.place.account.pw_gid}", folder], check=True)
 
     def run_as_user(self, *command):
         subprocess.run(command, check=True, capture_output=True, **self.place.process_options())
@@ -96,11 +115,11 @@ class Workspace(unittest.TestCase):
             time.sleep(0.02)
 
     def until_paused(self):
-        self.until(lambda: (self.home / "paused").exists() or self.trial.poll() is not None)
+        self.until(lambda: (self.signals / "paused").exists() or self.trial.poll() is not None)
         self.assertIsNone(self.trial.poll())
 
     def resume(self):
-        (self.home / "resumed").touch()
+        (self.signals / "resumed").touch()
 
     def listener(self, host="127.0.0.1", port=0):
         decoy = self.enterContext(socket.create_server((host, port)))

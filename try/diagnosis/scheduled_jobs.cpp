@@ -1,4 +1,5 @@
 // The causes of a failure in a program that finds its own work.
+#include "try/core/compare/mails.hpp"
 #include "try/core/judge/scheduled_work.hpp"
 #include "try/diagnosis/symptom.hpp"
 
@@ -91,6 +92,11 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
                      "The steps of a run disagree about work that became due between them.",
                      "Select the due rows once, and change only those, by their IDs. Move a cursor to the "
                      "last row that you have read, and not to the present."};
+  if (std::ranges::any_of(seen.row.story, is_long_pause) && seen.is_duplicate() && !seen.was_interrupted())
+    return Diagnosis{"overlapping_runs", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
+                     "A slow run outlasts its lock, and the run that takes the lock over does the same work.",
+                     "Claim each row with a conditional UPDATE, and go on only if that changed it. Give each "
+                     "call an idempotency key. A longer lock only makes this rarer."};
   if (tells(kSecondInstanceLine) && seen.is_duplicate() && !seen.was_interrupted())
     return Diagnosis{"second_instance", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
                      "Each instance of your consumer has its own timer, and both do the same due work.",

@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "try/core/compare/mails.hpp"
 #include "try/core/faults.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/judge/scheduled_work.hpp"
@@ -61,6 +62,8 @@ class StepChooser {
       if (weight != Weight::fault && seen.count(*step) > (line->moment ? 2 : 1)) weight = Weight::none;
       if (line->kind == StoryLine::Kind::fault && index > fault && row_.faults.size() == 1)
         weight = Weight::context;
+      if (is_long_pause(*line))  // only the last one has outlasted the lock
+        weight = std::none_of(line + 1, story.end(), is_long_pause) ? Weight::fault : Weight::none;
       if (weight != Weight::none && !line->text.empty())
         ranked.emplace(weight, std::abs(index - fault), index);
     }

@@ -102,6 +102,7 @@ std::string older_texts_path(const TrialOptions& copy) { return copy.copy->folde
 // The parent's callbacks belong to its terminal and its threads, so all of them are replaced.
 bool run_copy(TrialOptions options, const std::string& claims_folder, CopySignals& signals) {
   setenv("TMPDIR", options.copy->folder.c_str(), 1);
+  const TrialFolderParent parent(options.copy->folder);
   options.locates = false;
   options.interrupted = [&] { return signals.must_stop.load(); };
   options.on_failure = [&](const std::string& /*failure*/) {

@@ -57,11 +57,18 @@ TrialAnswer run_serially(const TrialOptions& options, const std::string& obstacl
   return run_trial(options);
 }
 
+std::vector<SourceFile> current_sources(const TrialOptions& options) {
+  if (!options.setting("unprotected").empty()) return {};  // the consumer itself may change them
+  const Project project(options);
+  return source_files_of(project, ignored_by_git(project.root, ProcessGuard()), options.command);
+}
+
 class ParallelTrial {
  public:
   explicit ParallelTrial(TrialOptions options) : options_(std::move(options)) {}
 
   TrialAnswer run() {
+    const std::vector<SourceFile> sources = current_sources(options_);
     CopyResults copies = run_copies(options_);
     std::expected<void, std::string> completed = std::unexpected(copies.obstacle);
     if (copies.obstacle.empty()) {
@@ -73,6 +80,11 @@ class ParallelTrial {
       TrialAnswer answer = run_serially(with_time_left(options_, start_), completed.error());
       if (first_failure(answer) == nullptr) answer.doubts.merge(doubts_);
       return answer;
+    }
+    // Each rerun has a new view.
+    for (const SourceFile& each : sources) {
+      if (shards_.size() > options_.copies && each.differs_from(each.path))
+        return answer_of(options_, {}, {TrialEnd::bad_input, error_for_edit(each), "", ""});
     }
     set_aside_unconfirmed(end);
     TrialAnswer answer = answer_of(options_, merged_, end);
@@ -253,12 +265,15 @@ TrialAnswer run_parallel_trial(const TrialOptions& options) {
     TrialOptions given = options;
     given.protection = &protection;
     const PreparedDatabase database(given);
+    if (const std::string folder = protection.missing_folder(); !folder.empty())
+      return run_serially(options, "the --migrate command writes to " + folder);
     if (database.ending().end != TrialEnd::tried) return database.failed_answer();
     TrialOptions prepared = database.options();
     prepared.settings["migrate"].clear();
     const TrialAnswer answer = ParallelTrial(std::move(prepared)).run();
     return database.has_lost_server() ? database.failed_answer() : answer;
   } catch (const std::exception& error) {
+    if (is_lack_of_room(error)) return run_serially(options, "the disk has no room for its copies");
     return answer_of(options, {},
                      {TrialEnd::harness_fault, std::string("internal error: ") + error.what(), "", ""});
   }

@@ -4,6 +4,7 @@
 
 #include <expected>
 #include <format>
+#include <ranges>
 
 #include "try/process/protection.hpp"
 #include "try/process/shared_access.hpp"
@@ -53,6 +54,9 @@ Launch watched_command(const std::string& option, const std::string& script, Lau
   Protection& protection = *options.protection;
   if (!protection.privileged_commands.contains(option) && check_call_watch()) {
     Caller caller{option, command.environment};
+    std::erase_if(caller.given, [&](const auto& variable) {
+      return std::ranges::contains(options.environment | std::views::keys, variable.first);
+    });
     caller.given.emplace_back("", options.setting(option));
     caller.is_sql_client = is_plain_sql(script) || is_list_of_sql_files(script);
     caller.stop = [&loop](const std::string& denial, pid_t group) {

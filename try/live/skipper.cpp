@@ -5,6 +5,7 @@
 
 #include "try/core/judge/lost_clock.hpp"
 #include "try/core/known_queues.hpp"
+#include "try/core/require.hpp"
 #include "try/live/option_values.hpp"
 #include "try/process/clock/sleepers.hpp"
 #include "try/process/pending_responses.hpp"
@@ -187,13 +188,14 @@ Task<bool> Skipper::until_still(Sleepers& sleepers, const std::function<bool()>&
 }
 
 // Real time goes on after the last step, so each timer that is not yet due needs its correction too.
-Task<> Skipper::wake_all(Sleepers& sleepers) {
+Task<> Skipper::wake_all(Sleepers& sleepers, bool spares_consumers) {
   const Elapsed end = loop.now() + Timeouts::kIdleLimit;
   for (Elapsed pause = 2 * kSkipRetry; loop.now() < end;
        pause = std::min<Elapsed>(2 * pause, Timeouts::kPoll)) {
     sleepers.are_still();  // it notices the threads that have ended
     const bool has_server = sleepers.wake(Sleepers::Side::servers, Elapsed::max());
-    if (!sleepers.wake(Sleepers::Side::consumers, Elapsed::max()) && !has_server) co_return;
+    if ((spares_consumers || !sleepers.wake(Sleepers::Side::consumers, Elapsed::max())) && !has_server)
+      co_return;
     co_await loop.changed(pause);
   }
 }
@@ -242,7 +244,6 @@ Elapsed Skipper::step_between_ticks(const std::set<Elapsed>& deadlines, Elapsed 
 
 void Skipper::advance(Run& run, Elapsed step) {
   if (clock_ == nullptr) throw std::logic_error("time was skipped after the change to real time");
-  if (is_held(run)) throw std::logic_error("time was skipped during a paused request or a restart");
   if (run.skipped > skipped_time) throw std::logic_error("a run has skipped more time than its trial");
   time_without_step_ = Elapsed(0);
   clock_->advance(step);
@@ -309,6 +310,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
       co_await loop.changed(Timeouts::kCpuSample);
       continue;
     }
+    require(!is_held(run), "time was skipped during a paused request or a restart");
     advance(run, step);
     // What a server has to say must arrive before the client's own timeout.
     if (on_step) on_step();
@@ -324,6 +326,15 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
   if (skipped_time != before) co_await wake_all(sleepers);
   is_skipping_ = false;
   co_await loop.yield();
+}
+
+Task<> Skipper::pass_while_frozen(Run& run, Millis time) {
+  if (!is_on()) co_return co_await loop.sleep(time);
+  std::vector<pid_t> groups;
+  for (const ConsumerPointer& each : supervisor_.all()) groups.push_back(each->group);
+  Sleepers sleepers(*clock_, groups);
+  advance(run, time);
+  co_await wake_all(sleepers, true);
 }
 
 void Skipper::explain_wait(Millis real_time) {

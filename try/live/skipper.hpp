@@ -63,6 +63,9 @@ class Skipper : private TrialContext {
   // Takes about `pause` of real time, or less if the run has an event or `most` has passed on the trial's
   // clock.
   Task<> pass(Run& run, Millis pause, Elapsed most);
+  // Takes one step, which ends no wait of a consumer. To a paused process, that is like a freeze of its
+  // machine.
+  Task<> pass_while_frozen(Run& run, Millis time);
   // Tells a user whose options keep the trial in real time why a wait has taken so long.
   void explain_wait(Millis real_time);
 
@@ -83,7 +86,7 @@ class Skipper : private TrialContext {
   void note_failed_skip(Run& run, Elapsed time);
   Elapsed step_between_ticks(const std::set<Elapsed>& deadlines, Elapsed usual);
   void advance(Run& run, Elapsed step);
-  Task<> wake_all(Sleepers& sleepers);
+  Task<> wake_all(Sleepers& sleepers, bool spares_consumers = false);
 
   Supervisor& supervisor_;
   SharedClock* clock_ = SharedClock::current();

@@ -50,8 +50,8 @@ Task<std::string> StackReader::go_dump(pid_t process, ConsumerPointer consumer) 
 // This is HotSpot's attach protocol, which jstack uses. The JVM has these files in /tmp whatever TMPDIR says.
 Task<std::string> StackReader::jvm_dump(pid_t process) {
   using namespace std::string_view_literals;
-  const std::string request = "/tmp/.attach_pid" + std::to_string(process),
-                    path = "/tmp/.java_pid" + std::to_string(process);
+  const std::string request = path_in_view("/tmp/.attach_pid" + std::to_string(process)),
+                    path = path_in_view("/tmp/.java_pid" + std::to_string(process));
   asio::local::stream_protocol::socket socket(loop.io());
   ErrorCode error;
   std::error_code missing;

@@ -73,6 +73,8 @@ class SectionReader {
       read_count(member.value, path, 2, options_.replicas);
     } else if (member.name == "parallel") {
       read_count(member.value, path, kMostCopies, options_.copies);
+    } else if (member.name == "strict") {  // stored files have it, and every trial now makes its check
+      expect(member.value, Node::Kind::boolean, path);
     } else if (member.name == "part") {
       read_part(member.value, path);
     } else if (member.name == "environment") {

@@ -11,11 +11,12 @@
 #include <climits>
 #include <cstdio>
 #include <filesystem>
+#include <fstream>
 
 namespace ackboard::trial {
 namespace {
 
-constexpr int kFchmodat2 = 452;  // older headers lack it
+constexpr int kFchmodat2 = 452, kSetxattrat = 463, kRemovexattrat = 466;  // older headers lack them
 constexpr auto kAttributes = FileCall::Change::attributes;
 
 constexpr std::array kFileCalls{
@@ -57,7 +58,29 @@ constexpr std::array kFileCalls{
     FileCall{SYS_removexattr, kAttributes, -1, 0, true},
     FileCall{SYS_lremovexattr, kAttributes, -1, 0},
     FileCall{SYS_fremovexattr, kAttributes, 0, -1},
+    FileCall{kSetxattrat, kAttributes, 0, 1, true, -1, 2},
+    FileCall{kRemovexattrat, kAttributes, 0, 1, true, -1, 2},
     FileCall{SYS_flock, FileCall::Change::none, 0, -1}};
+
+constexpr std::array kSignalCalls{SignalCall{SYS_kill, 1},
+                                  SignalCall{SYS_tkill, 1},
+                                  SignalCall{SYS_tgkill, 2},
+                                  SignalCall{SYS_rt_sigqueueinfo, 1},
+                                  SignalCall{SYS_rt_tgsigqueueinfo, 2},
+                                  SignalCall{SYS_pidfd_send_signal, 1}};
+
+// The descriptor is a pidfd, or the process's folder in /proc. Returns 0 if the call will fail.
+pid_t process_of_descriptor(const SystemCall& call) {
+  constexpr std::string_view kFolder = "/proc/";
+  if (const std::string path = call.path(); path.starts_with(kFolder))
+    return std::atoi(&path[kFolder.size()]);
+  std::ifstream info("/proc/" + std::to_string(call.thread) + "/fdinfo/" + std::to_string(call.descriptor));
+  pid_t process = 0;
+  for (std::string word; info >> word && word != "Pid:";) {
+  }
+  info >> process;
+  return std::max(process, 0);
+}
 
 bool read_memory(pid_t thread, std::uint64_t address, void* into, std::size_t size) {
   const int memory = open(("/proc/" + std::to_string(thread) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
@@ -191,6 +214,8 @@ void read_messages(SystemCall& call, const seccomp_data& data) {
 
 std::span<const FileCall> file_calls() { return kFileCalls; }
 
+std::span<const SignalCall> signal_calls() { return kSignalCalls; }
+
 SystemCall call_of(const seccomp_notif& notice) {
   using Kind = SystemCall::Kind;
   const auto& arguments = notice.data.args;
@@ -208,6 +233,10 @@ SystemCall call_of(const seccomp_notif& notice) {
     call.sent = static_cast<std::int64_t>(arguments[2]);
   } else if (notice.data.nr == SYS_sendmsg || notice.data.nr == SYS_sendmmsg) {
     read_messages(call, notice.data);
+  } else if (std::ranges::contains(kSignalCalls, notice.data.nr, &SignalCall::number)) {
+    call.kind = Kind::signal;
+    call.receiver = notice.data.nr == SYS_pidfd_send_signal ? process_of_descriptor(call)
+                                                            : static_cast<pid_t>(arguments[0]);
   } else if (notice.data.nr == SYS_execve) {
     call.kind = Kind::exec;
     call.program = path_in_memory(call.thread, arguments[0]);

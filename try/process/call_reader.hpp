@@ -28,6 +28,12 @@ struct FileCall {
 };
 std::span<const FileCall> file_calls();
 
+// A call that sends a signal, with the position of that argument. The first one names the receiver.
+struct SignalCall {
+  int number, signal;
+};
+std::span<const SignalCall> signal_calls();
+
 SystemCall call_of(const seccomp_notif& notice);
 
 }  // namespace ackboard::trial

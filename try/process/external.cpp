@@ -116,8 +116,10 @@ void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& op
                       const Variables& control_variables, const ProcessGuard& guard) {
   if (options.setting("start").empty()) return;
   static std::size_t count = 0;
-  const std::string name = boost::to_lower_copy(std::filesystem::path(guard.folder()).filename().string()) +
-                           "-" + std::to_string(++count);
+  constexpr std::size_t kRandomLetters = 6;  // at the end of a trial folder's name
+  const std::string name = std::format(
+      "{}{}-{}", kTrialFolderPrefix,
+      boost::to_lower_copy(guard.folder().substr(guard.folder().size() - kRandomLetters)), ++count);
   const std::string& files = consumer.control_files = guard.folder() + "/" + name;
   const auto script = [&](const char* option, const std::string& signal) {
     std::string text = with_addresses(with_container_pause(options.setting(option), signal), consumer);

@@ -16,7 +16,7 @@ std::string write_trial_file(const std::string& path, std::string_view text) {
   if (std::filesystem::exists(path)) return path;
   std::filesystem::create_directories(std::filesystem::path(path).parent_path());
   if (!(std::ofstream(path, std::ios::binary) << text << std::flush))
-    throw std::runtime_error("cannot write " + path);
+    throw std::system_error(errno, std::generic_category(), "cannot write " + path);
   return path;
 }
 

@@ -29,6 +29,7 @@
 #include "try/process/proc_file.hpp"
 #include "try/process/system_calls.hpp"
 #include "try/process/tcp_sockets.hpp"
+#include "try/process/view/file_tree.hpp"
 
 extern char** environ;
 
@@ -81,6 +82,7 @@ void kill_marked(const std::string& folder) {
   kill_marked(folder);
   constexpr useconds_t kDeath = 50'000;  // until the dead write no more
   if (count > 0) usleep(kDeath);
+  remove_temporary_entries(folder);
   // Each consumer of --start that may still be running has left a script that kills it. A view can have
   // folders that are closed to their owner.
   const char* const script =
@@ -144,14 +146,28 @@ std::expected<void, std::string> check_trial_folders() {
       "Ackboard cannot write to the temporary folder. Set TMPDIR to a folder that exists and is writable");
 }
 
-ProcessGuard::ProcessGuard() {
-  folder_ = std::filesystem::absolute(std::filesystem::temp_directory_path() / kTrialFolderPrefix).string() +
-            "XXXXXX";
-  if (mkdtemp(folder_.data()) == nullptr) throw std::runtime_error("cannot create the folder " + folder_);
-  process_ = start_heir(pipe_, -1, [this](int pipe) { guard_until_closed(pipe, folder_.c_str()); });
+void remove_abandoned_trials() {
+  for (const std::string& folder : abandoned_trial_folders()) {
+    kill_marked(folder);
+    remove_temporary_entries(folder);
+    remove_tree(folder);
+  }
+}
+
+// The guard keeps the folder's lock until it has removed the folder.
+ProcessGuard::ProcessGuard() : folder_(make_trial_folder()), lock_(lock_trial_folder(folder_)) {
+  process_ = start_heir(pipe_, lock_, [this](int pipe) {
+    fcntl(lock_, F_SETFD, 0);
+    guard_until_closed(pipe, folder_.c_str());
+  });
+}
+
+bool ProcessGuard::has_started(pid_t process) const {
+  return has_mark("/proc/" + std::to_string(process), std::string(kMark) + folder_);
 }
 
 ProcessGuard::~ProcessGuard() {
+  close(lock_);
   close(pipe_);
   reap(process_);
 }

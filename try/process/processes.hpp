@@ -16,13 +16,17 @@
 #include <utility>
 #include <vector>
 
+#include "try/process/trial_folder.hpp"
+
 namespace ackboard::trial {
 
-inline constexpr const char* kTrialFolderPrefix = "ackboard-try-";  // of ProcessGuard::folder()
-inline constexpr const char* kLookupLog = "/ackboard-lookups.log";  // in such a folder; see HostNames
+inline constexpr const char* kLookupLog = "/ackboard-lookups.log";  // in a trial folder; see HostNames
 
 // Fails if no trial can run with this working directory or TMPDIR.
 std::expected<void, std::string> check_trial_folders();
+
+// Cleans up after each trial that was killed together with its guard.
+void remove_abandoned_trials();
 
 class ProcessGuard {
  public:
@@ -33,6 +37,8 @@ class ProcessGuard {
 
   // The group has ended; its number may soon be somebody else's.
   void forget(pid_t group) const;
+  // Whether the process inherits the mark of this guard, or of one whose folder lies in this one's.
+  [[nodiscard]] bool has_started(pid_t process) const;
   [[nodiscard]] int pipe() const { return pipe_; }
   // For files of the trial; it goes with the guard.
   [[nodiscard]] const std::string& folder() const { return folder_; }
@@ -41,6 +47,7 @@ class ProcessGuard {
   int pipe_ = -1;
   pid_t process_ = -1;
   std::string folder_;
+  int lock_ = -1;
 };
 
 // Should Ackboard be killed while this lives, a small process writes these bytes to that socket, a moment

@@ -14,7 +14,7 @@ struct Ruling {
   enum class Action : std::uint8_t {
     allow,
     fail,    // with `error`
-    drop,    // a datagram counts as sent, and goes nowhere
+    drop,    // the call succeeds without an effect: a datagram counts as sent, and goes nowhere
     divert,  // the socket gets one of Ackboard's as its peer
   };
   // Who is at the other end of a connection.
@@ -33,7 +33,8 @@ inline Ruling failed_quietly(int error) { return {Ruling::Action::fail, error}; 
 // The process behind a call.
 struct Caller {
   std::string option{};  // whose command it runs; empty for the consumer
-  // The option's text and the variables that Ackboard gave it. It may reach the servers that they name.
+  // The option's text, and the variables that Ackboard gave it apart from those of --env. It may reach the
+  // servers that they name.
   std::vector<std::pair<std::string, std::string>> given{};
   bool is_isolated = false;    // by --isolate, so only a Unix socket leads outside
   bool is_sql_client = false;  // Ackboard has started it for the SQL of an option, which it has checked

@@ -49,10 +49,10 @@ bool is_stateless(const std::string& path) {
   if (const SharedClock* const clock = SharedClock::current();
       clock != nullptr && path.ends_with(clock->name()))
     return true;
+  const std::string rest = part_below_project(path).value_or(path) + "/";  // a project may lie in a cache
   return path.ends_with(kLookupLog) ||
          std::ranges::any_of(kStatelessStarts, [&](const char* each) { return path.starts_with(each); }) ||
-         std::ranges::any_of(kCacheFolders,
-                             [&](const char* each) { return (path + "/").find(each) != std::string::npos; });
+         std::ranges::any_of(kCacheFolders, [&](const char* each) { return rest.contains(each); });
 }
 
 std::expected<void, std::string> check_stays_in_copy(const SystemCall& call, const TrialOptions& options,

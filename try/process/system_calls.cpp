@@ -21,6 +21,8 @@
 #include <sys/wait.h>
 #include <sys/xattr.h>
 
+#include <csignal>
+
 #include "io/fork_lock.hpp"
 #include "try/process/call_reader.hpp"
 #include "try/process/processes.hpp"
@@ -121,7 +123,18 @@ struct CallFilter {
          {kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}});
   }
 
-  std::array<sock_filter, 192> instructions{};
+  // Signal 0 only tests for a process. A process ignores SIGURG by default, and Go sends it to its own
+  // threads all the time.
+  void watch_signal(const SignalCall& call) {
+    add({{kLoad, 0, 0, offsetof(seccomp_data, nr)},
+         {kIfEqual, 0, 4, static_cast<std::uint32_t>(call.number)},
+         {kLoad, 0, 0, kArguments + static_cast<std::uint32_t>(call.signal) * kArgumentSize},
+         {kIfEqual, 2, 0, 0},
+         {kIfEqual, 1, 0, call.number == SYS_tgkill ? std::uint32_t{SIGURG} : 0U},
+         {kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}});
+  }
+
+  std::array<sock_filter, 256> instructions{};
   std::uint16_t size = 0;
 };
 
@@ -143,6 +156,9 @@ CallFilter filter_for(WatchedCalls calls) {
   }
   for (const int lock : {F_SETLK, F_OFD_SETLK}) {
     if (calls.locks) filter.watch_if(SYS_fcntl, 1, kIfEqual, static_cast<std::uint32_t>(lock));
+  }
+  for (const SignalCall& call : signal_calls()) {
+    if (calls.files) filter.watch_signal(call);
   }
   for (const FileCall& call : file_calls()) {
     if (!(call.number == SYS_flock ? calls.file_locks : calls.files)) continue;

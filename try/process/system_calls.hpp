@@ -24,6 +24,7 @@ struct SystemCall {
     bind,
     unix_socket,
     change_file,
+    signal,
     hidden  // the system does not let Ackboard read the arguments
   };
   // What the call does to `file`. The last three open it, and `rewrite` empties it first.
@@ -49,6 +50,7 @@ struct SystemCall {
   std::optional<std::int64_t> sent{};            // what a call that sends returns if it succeeds
   bool is_datagram = false, has_ipv6_socket = false;
   bool binds = false;                 // a Unix socket
+  pid_t receiver = 0;                 // of a signal, as kill() takes it
   std::string program{};              // the path to execute
   std::optional<Elapsed> duration{};  // of a sleep, unless it lasts until a fixed time
   std::string file{};  // the absolute path of a changed file or a Unix socket; "@name" for an abstract socket
@@ -73,7 +75,7 @@ struct SystemCall {
 struct WatchedCalls {
   bool locks = false;  // of a part of a file, as SQLite takes them
   bool sleeps = false;
-  bool files = false;       // the calls that write, create or remove one
+  bool files = false;       // the calls that write, create or remove one, and those that send a signal
   bool file_locks = false;  // flock()
 };
 

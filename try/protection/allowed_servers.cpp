@@ -18,7 +18,7 @@ using NamedTexts = std::vector<std::pair<std::string, std::string>>;
 
 bool is_socket_name(const std::string& text) { return text.starts_with('/') || text.starts_with('@'); }
 
-// A host without its port, as in --env REDIS_HOST=127.0.0.1, may be meant for the trial's own server.
+// A host without its port, as in REDIS_HOST=127.0.0.1, may be meant for the trial's own server.
 std::set<ServerLocation> locations_of_texts(const NamedTexts& texts) {
   std::set<ServerLocation> locations;
   std::vector<InheritedVariable> variables;
@@ -74,11 +74,9 @@ AllowedServers::AllowedServers(const TrialOptions& options, HostNames& names)
     : mocked(
           mocked_hosts_of(options, options.setting("provider") == "stripe" ? Product::stripe : Product::any)),
       options_(options),
-      names_(names),
-      of_env_(locations_of_texts(options.environment)) {
+      names_(names) {
   for (const char* const option : {"database", "proxy", "broker", "emulator"})
     proxied_.merge(locations_in(options.setting(option)));
-  std::erase_if(of_env_, [this](const ServerLocation& each) { return mocked.find(each.host) != nullptr; });
   for (const std::string& entry : options.allowed_hosts) {
     const Url url("://" + entry);
     if (is_socket_name(entry)) {
@@ -105,10 +103,9 @@ bool AllowedServers::has(const Destination& destination, const Caller& caller) c
   if (!caller.option.empty() &&
       (is_among(destination, locations_of_texts(caller.given)) || is_among(destination, proxied_)))
     return true;
-  return is_among(destination, of_env_) ||
-         (destination.socket.empty() && std::ranges::any_of(whole_hosts_, [&](const std::string& each) {
-            return destination.has_host(each, names_);
-          }));
+  return destination.socket.empty() && std::ranges::any_of(whole_hosts_, [&](const std::string& each) {
+           return destination.has_host(each, names_);
+         });
 }
 
 RequestCheck AllowedServers::check_for(const Destination& destination, const Caller& caller) const {

@@ -44,7 +44,7 @@ class AllowedServers {
   const TrialOptions& options_;
   HostNames& names_;
   std::vector<std::string> whole_hosts_;
-  std::set<ServerLocation> allowed_, of_env_;  // by --allow-host, and by --env
+  std::set<ServerLocation> allowed_;  // by --allow-host
   // Only commands get the real address of a proxied server. Past the proxy, the consumer could change data
   // that is not the trial's, and nothing would see it.
   std::set<ServerLocation> proxied_;

@@ -68,7 +68,12 @@ class ConnectionError {
   ConnectionError(Destination destination, const Caller& caller, const TrialOptions& options,
                   HostNames& names)
       : destination_(std::move(destination)), caller_(caller), options_(options) {
-    for (const NamedServer& each : inherited_servers(options)) {
+    std::vector<InheritedVariable> given;
+    given.reserve(options.environment.size());
+    for (const auto& [name, value] : options.environment) given.push_back({name, value, "--env"});
+    std::vector<NamedServer> servers = inherited_servers(options);
+    servers.append_range(named_servers(given, product_of_scheme(database_of(options).scheme)));
+    for (const NamedServer& each : servers) {
       if (!destination_.is_at(each.location, names)) continue;
       variables_.insert(each.variable.title());
       product_ = std::max(product_, each.product);
@@ -158,7 +163,7 @@ class ConnectionError {
   Destination destination_;
   const Caller& caller_;
   const TrialOptions& options_;
-  std::set<std::string> variables_;  // the inherited ones that name the server
+  std::set<std::string> variables_;  // those that name the server
   std::string proxy_variable_;       // it has the address of the server's proxy
   ServerProduct product_ = ServerProduct::unknown;
 };

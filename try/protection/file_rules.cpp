@@ -1,6 +1,5 @@
 #include "try/protection/file_rules.hpp"
 
-#include <fnmatch.h>
 #include <unistd.h>
 
 #include <deque>
@@ -8,52 +7,19 @@
 #include "io/text/shell_words.hpp"
 #include "try/process/shared_access.hpp"
 #include "try/process/view/file_tree.hpp"
+#include "try/process/view/known_caches.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 using Change = SystemCall::Change;
 
-// The folders in which compilers, package managers and runtimes keep what they can make again.
-constexpr std::array kCachePatterns{"*/__pycache__/*",
-                                    "*/.cache/*",
-                                    "*/bootsnap/*",
-                                    "*/.npm/*",
-                                    "*/pnpm/store/*",
-                                    "*/.yarn/berry/*",
-                                    "*/.bun/install/*",
-                                    "*/.m2/repository/*",
-                                    "*/.gradle/*",
-                                    "*/go/pkg/*",
-                                    "*/go/telemetry/*",
-                                    "*/.cargo/registry/*",
-                                    "*/.config/configstore/*",
-                                    "*/.config/*-nodejs/*",
-                                    "*/uv/*.lock/",
-                                    "*/mise/*",
-                                    "/var/cache/*",
-                                    "/tmp/hsperfdata_*",
-                                    "/tmp/.java_pid*"};
-
-bool is_cache(const std::string& path) {
-  const char* const chosen = std::getenv("XDG_CACHE_HOME");
-  return (chosen != nullptr && *chosen == '/' && is_within(path, chosen)) ||
-         std::ranges::any_of(kCachePatterns,
-                             [&](const char* each) { return fnmatch(each, (path + "/").c_str(), 0) == 0; });
-}
-
-// A trial that begins again, or follows another in a review, still owns these.
-std::set<std::string>& created_outside() {
-  static std::set<std::string> paths;
-  return paths;
-}
-
 bool is_trial_file(const std::string& path) {
-  if (path.find(std::string("/") + kTrialFolderPrefix) != std::string::npos) return true;
-  for (fs::path each = path; each.has_relative_path(); each = each.parent_path()) {
-    if (created_outside().contains(each)) return true;
-  }
-  return false;
+  return path.contains(std::string("/") + kTrialFolderPrefix) || TemporaryEntries::has(path);
+}
+
+bool is_free_to_change(const std::string& path) {
+  return is_within(path, "/proc") || is_within(path, "/sys") || is_trial_file(path) || is_known_cache(path);
 }
 
 // Whether the call fails by itself, or leaves the entry as it is. Devices, pipes and sockets store nothing.
@@ -62,12 +28,10 @@ bool has_no_effect(const SystemCall& call, const std::optional<struct stat>& sta
   return call.is_exclusive || call.change == Change::create || (call.opens() && !S_ISREG(status->st_mode));
 }
 
-// Programs set the mode of their own folders at each start, and open their empty lock files for writing.
+// Programs open their empty lock files for writing.
 bool needs_protection(const std::string& path, const SystemCall& call, const struct stat& status) {
-  if (is_within(path, "/proc") || is_within(path, "/sys") || is_trial_file(path) || is_cache(path))
-    return false;
-  if (S_ISREG(status.st_mode)) return status.st_size > 0 || !path.ends_with(".lock");
-  return S_ISLNK(status.st_mode) || (S_ISDIR(status.st_mode) && call.change != Change::attributes);
+  if (S_ISREG(status.st_mode)) return status.st_size > 0 || !path.ends_with(".lock") || !call.opens();
+  return S_ISLNK(status.st_mode) || S_ISDIR(status.st_mode);
 }
 
 // A program may try a place that it cannot write, and then use another.
@@ -75,6 +39,16 @@ bool is_forbidden_anyway(const std::string& path, const SystemCall& call, bool e
   if (call.change == Change::attributes) return false;
   const bool changes_contents = exists && (call.opens() || call.change == Change::resize);
   return access(changes_contents ? path.c_str() : fs::path(path).parent_path().c_str(), W_OK) != 0;
+}
+
+// The folder, unless it holds much else. A SQLite database brings its journals along.
+std::string entry_to_view(const std::string& path, const std::string& home) {
+  std::string folder = fs::path(path).parent_path(), file = path;
+  if (folder != "/" && folder != home && !is_sticky_folder(folder)) return folder;
+  for (const std::string_view ending : {"-journal", "-wal", "-shm"}) {
+    if (file.ends_with(ending)) file.resize(file.size() - ending.size());
+  }
+  return entry_status(file) ? file : folder;
 }
 
 }  // namespace
@@ -112,6 +86,7 @@ std::string path_of_thread(pid_t thread, const std::string& path, bool follows_l
 
 Ruling FileRules::rule(const SystemCall& call, const Caller& caller) {
   if (call.change == Change::none || call.file.starts_with('@')) return {};
+  temporary_entries.confirm();
   if (!call.source.empty()) {
     const std::string source = path_of_thread(call.thread, call.source, call.follows_source);
     SystemCall removal = call;
@@ -125,9 +100,8 @@ Ruling FileRules::rule(const SystemCall& call, const Caller& caller) {
 
 // A second name would let the trial write to the file. Programs make a copy after EXDEV.
 Ruling FileRules::rule_on_link(const std::string& source) {
-  const bool is_own =
-      view_.owns(source) || (!is_within_any(source, view_.project.folders) &&
-                             (is_trial_file(source) || is_cache(source) || !entry_status(source)));
+  const bool is_own = view_.owns(source) || (!is_within_any(source, view_.project.folders) &&
+                                             (is_free_to_change(source) || !entry_status(source)));
   return is_own ? Ruling{} : failed_quietly(EXDEV);
 }
 
@@ -137,31 +111,46 @@ Ruling FileRules::rule_on(const std::string& path, const SystemCall& call, const
     if (has_no_effect(call, status)) return {};
     if (status && call.change != Change::remove && call.change != Change::rename)
       view_.before_change(path, false);
-    if (call.change != Change::attributes) changed_.insert(path);
+    if (call.change != Change::attributes &&
+        (part_below_project(path) || !is_known_cache(with_real_paths(path))))
+      changed_.insert(path);
     return {};
   }
   // Another process may remove the entry before the call is executed, so the call must not run.
   if (status && call.is_exclusive) return failed_quietly(EEXIST);
   if (has_no_effect(call, status)) return {};
-  const std::vector<std::string>& folders = view_.project.folders;
-  const auto folder =
-      std::ranges::find_if(folders, [&](const std::string& each) { return is_within(path, each); });
-  if (folder != folders.end()) {
-    const std::string rest = path.substr(folder->size());
-    if (is_cache(rest) || is_within(rest, "/.git")) return failed_quietly(EACCES);
-  } else if (path.find("/.git/") != std::string::npos && !is_trial_file(path) && !is_cache(path)) {
+  if (is_within_any(path, view_.project.folders)) {
+    const std::string rest = part_below_project(path).value();
+    if (is_known_cache(rest) || rest.contains("/.cache/") || is_within(rest, "/.git"))
+      return failed_quietly(EACCES);
+  } else if (is_free_to_change(path)) {
+    const bool is_born = !status || (call.creates && !call.opens());  // a rename brings another file
+    if (is_born && TemporaryEntries::has(path) && is_sticky_folder(fs::path(path).parent_path()))
+      temporary_entries.add(path);
+    return {};
+  } else if (path.contains("/.git/")) {
     return failed_quietly(EACCES);  // a linked work tree has its index there, which `git status` refreshes
-  } else if (!status) {
-    if (!is_trial_file(path) && !is_cache(path) && !is_forbidden_anyway(path, call, false))
-      created_outside().insert(path);
+  } else if (status ? !needs_protection(path, call, *status) ||
+                          (caller.is_isolated && is_covered(path, call.thread))
+                    : call.change == Change::create && path.ends_with("/.cache")) {
     return {};
-  } else if (!needs_protection(path, call, *status) ||
-             (caller.is_isolated && is_covered(path, call.thread))) {
-    return {};
+  } else if (status && S_ISDIR(status->st_mode) && call.change == Change::attributes) {
+    return {Ruling::Action::drop};  // programs set the mode of their own folders at each start
   }
-  if (!entry_status(fs::path(path).parent_path())) return failed_quietly(ENOENT);
-  return is_forbidden_anyway(path, call, status.has_value()) ? failed_quietly(EACCES)
-                                                             : denied(denial(path, caller));
+  return rule_on_real_entry(path, call, caller, status.has_value());
+}
+
+Ruling FileRules::rule_on_real_entry(const std::string& path, const SystemCall& call, const Caller& caller,
+                                     bool exists) {
+  const std::string parent = fs::path(path).parent_path();
+  if (!entry_status(parent)) return failed_quietly(ENOENT);
+  if (is_forbidden_anyway(path, call, exists)) return failed_quietly(EACCES);
+  const bool is_outside = !is_within_any(path, view_.project.folders);
+  if (missing_folder.empty() && is_outside) missing_folder = view_.coverable_folder(path);
+  if (exists || !is_outside || !missing_folder.empty() || !is_sticky_folder(parent))
+    return denied(denial(path, caller));
+  temporary_entries.add(path);
+  return {};
 }
 
 std::string FileRules::denial(const std::string& path, const Caller& caller) const {
@@ -171,13 +160,14 @@ std::string FileRules::denial(const std::string& path, const Caller& caller) con
       return std::string("If the trial may change it, add --unprotected");
     return "To give the trial a private copy, add --view " + shell_word(path_for_user(folder));
   };
-  if (!is_within_any(path, view_.project.folders))
-    return start + ", which lies outside the project and was not created by this trial. " +
-           option_for(fs::path(path).parent_path()) +
-           (view_.inside(view_.project.folders.front()) == view_.project.folders.front()
-                ? ""
-                : ", and pass the path in a variable or an argument") +
-           ". If an earlier trial left the file, delete it, and use $TMPDIR";
+  if (!is_within_any(path, view_.project.folders)) {
+    const std::string& home = view_.project.home;
+    const std::string entry = entry_to_view(path, home);
+    return start + ", which lies outside the project. " + option_for(entry) +
+           (view_.is_copy() && (home.empty() || !is_within(entry, home))
+                ? ", and pass the path in a variable or an argument"
+                : "");
+  }
   if (const std::string linked = view_.linked_part(path); !linked.empty())
     return start + ". The trial runs in a copy of the project, which only links large folders such as " +
            path_for_user(linked) + ". " + option_for(linked);

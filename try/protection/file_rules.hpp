@@ -1,5 +1,5 @@
-// Which changes to files a trial may make: any in its view, and outside it only to caches and to files that
-// it has created.
+// Which changes to files a trial may make: any in its view, and outside it only to known caches and to its
+// own new entries in temporary folders.
 #pragma once
 
 #include "try/process/protection.hpp"
@@ -13,15 +13,21 @@ std::string path_of_thread(pid_t thread, const std::string& path, bool follows_l
 
 class FileRules {
  public:
-  explicit FileRules(const View& view) : view_(view) {}
+  FileRules(const View& view, const std::string& trial_folder)
+      : temporary_entries(trial_folder), view_(view) {}
 
   // For a call that changes a file, or that binds a Unix socket.
   Ruling rule(const SystemCall& call, const Caller& caller);
   // The consumer's paths in the view that a call has written, created or removed.
   [[nodiscard]] const std::set<std::string>& changed() const { return changed_; }
 
+  TemporaryEntries temporary_entries;
+  std::string missing_folder;  // see View::coverable_folder(); a change there was denied
+
  private:
   Ruling rule_on(const std::string& path, const SystemCall& call, const Caller& caller);
+  Ruling rule_on_real_entry(const std::string& path, const SystemCall& call, const Caller& caller,
+                            bool exists);
   Ruling rule_on_link(const std::string& source);
   [[nodiscard]] std::string denial(const std::string& path, const Caller& caller) const;
 

@@ -6,10 +6,11 @@
 namespace ackboard::trial {
 
 inline constexpr std::array kProtectionOptions{
-    OptionSpec{"view", "FOLDERS", "Add these folders to the trial's private view, separated by commas",
-               "Folders that your consumer changes, separated by commas. Like the project, they join the "
-               "trial's private view, so the real ones stay as they are.",
-               OptionSpec::Scope::local},
+    OptionSpec{
+        "view", "FOLDERS", "Add these folders or files to the trial's private view, separated by commas",
+        "Folders or files that your consumer changes, separated by commas. Like the project, they join the "
+        "trial's private view, so the real ones stay as they are.",
+        OptionSpec::Scope::local},
     OptionSpec{"keep-files", "FOLDER", "Copy the files that your consumer wrote to this new folder",
                "A new or empty folder for the files that your consumer and your commands wrote in the view.",
                OptionSpec::Scope::local},

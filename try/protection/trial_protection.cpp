@@ -9,6 +9,7 @@
 #include "try/process/program_parts.hpp"
 #include "try/process/view/file_tree.hpp"
 #include "try/protection/connection_errors.hpp"
+#include "try/protection/signal_rules.hpp"
 #include "try/protection/store_gate.hpp"
 
 namespace ackboard::trial {
@@ -38,6 +39,7 @@ void for_outermost(const std::set<std::string>& paths, const std::function<void(
 TrialProtection::TrialProtection(TrialOptions options)
     : options_(std::move(options)), error_(check_requirements().error_or("")) {
   if (geteuid() == 0) chmod(guard_.folder().c_str(), 0711);  // the consumer may switch to another user
+  remove_abandoned_trials();
   if (!error_.empty() || !options_.setting("unprotected").empty()) return;
   try {
     open_view();
@@ -45,9 +47,9 @@ TrialProtection::TrialProtection(TrialOptions options)
   } catch (const ViewError& error) {
     error_ = error.what();
   } catch (const fs::filesystem_error& error) {
+    if (is_lack_of_room(error)) throw;
     error_ = "Ackboard cannot copy " + path_for_user(error.path1()) + " for the trial (" +
-             error.code().message() +
-             "). Set TMPDIR to a folder with enough room. If this checkout is disposable, add --unprotected";
+             error.code().message() + "). If this checkout is disposable, add --unprotected";
   }
 }
 
@@ -79,12 +81,30 @@ std::expected<void, std::string> TrialProtection::check_requirements() const {
 
 void TrialProtection::open_view() {
   const std::string folder = fs::canonical(guard_.folder());
-  for (const char* const name : {"/overlay", "/tmp"}) fs::create_directory(folder + name);
-  chmod((folder + "/overlay").c_str(), 0700);
+  fs::create_directory(folder + "/tmp");
   chmod((folder + "/tmp").c_str(), geteuid() == 0 ? 01777 : 0700);
-  view_ = overlay_view(project_, folder + "/overlay");
-  if (!view_) view_ = copy_view(project_, folder, guard_, options_.interrupted);
-  files_.emplace(*view_);
+  parent_.emplace(guard_.folder());
+  const std::set<std::string> ignored = ignored_by_git(project_.root, guard_);
+  sources_ = source_files_of(project_, ignored, options_.command);
+  view_ = overlay_view(project_, sources_, guard_);
+  if (!view_) view_ = copy_view(project_, ignored, guard_, options_.interrupted);
+  files_.emplace(*view_, guard_.folder());
+}
+
+bool TrialProtection::has_lacked_room() {
+  has_lacked_room_ = has_lacked_room_ || is_disk_full(guard_.folder());
+  if (files_ && !has_lacked_room_) files_->temporary_entries.confirm();
+  return has_lacked_room_;
+}
+
+std::expected<void, std::string> TrialProtection::check_sources() const {
+  for (const SourceFile& each : sources_) {
+    if (!each.differs_from(each.path)) continue;
+    const std::string own = view_->inside(each.path);
+    if (each.differs_from(view_->reach(own)) && !files_->changed().contains(own))
+      return std::unexpected(error_for_edit(each));
+  }
+  return {};
 }
 
 void TrialProtection::copy_changes_to(const View& other) const {
@@ -113,6 +133,7 @@ Ruling TrialProtection::rule(const SystemCall& call, const Caller& caller) {
     return denied(unprotected_error("this system hides the calls of " + process_name(call.thread)));
   if (view_ && call.kind == Kind::exec && gains_privileges(call.program, call.thread))
     return denied(unprotected_error(caller.title() + " runs " + call.program + ", which needs privileges"));
+  if (view_ && call.kind == Kind::signal) return rule_on_signal(call, caller, guard_);
   try {
     if (files_ && (call.kind == Kind::change_file || (call.kind == Kind::unix_socket && call.binds))) {
       if (Ruling ruling = files_->rule(call, caller); ruling.action != Ruling::Action::allow) return ruling;

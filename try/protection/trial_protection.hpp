@@ -15,7 +15,8 @@ class TrialProtection : public Protection {
   // The view starts with the changes in that of TrialOptions::protection, if there is one.
   explicit TrialProtection(TrialOptions options);
 
-  // Why the trial cannot begin. If it is not empty, nothing else works.
+  // Why the trial cannot begin. If it is not empty, nothing else works. The constructor throws if it cannot
+  // write its own files.
   [[nodiscard]] const std::string& error() const { return error_; }
 
   [[nodiscard]] bool has_view() const override { return view_ != nullptr; }
@@ -29,6 +30,13 @@ class TrialProtection : public Protection {
   void copy_changes_to(const View& other) const override;
 
   void forget_denial();
+  // A folder that the view lacked, although it could be private. The trial must begin again with it among
+  // TrialOptions::private_folders.
+  [[nodiscard]] std::string missing_folder() const { return files_ ? files_->missing_folder : ""; }
+  // Whether the disk has been full at any call. Call this often while the trial runs.
+  bool has_lacked_room();
+  // Fails if the consumer may have seen an edit of a source file.
+  [[nodiscard]] std::expected<void, std::string> check_sources() const;
   // Copies the changed files to the folder of --keep-files.
   [[nodiscard]] std::expected<void, std::string> keep_files() const;
 
@@ -42,6 +50,9 @@ class TrialProtection : public Protection {
   const Project project_{options_};
   const TemporaryFolderChoice temporary_folder_{project_};
   const ProcessGuard guard_;
+  std::optional<TrialFolderParent> parent_;  // a view shares only the guard's folder with Ackboard
+  std::vector<SourceFile> sources_;
+  bool has_lacked_room_ = false;
   HostNames names_{guard_.folder()};
   ConnectionRules connections_{options_, names_};
   DatagramSinks sinks_;

@@ -4,6 +4,7 @@
 #include <boost/algorithm/string.hpp>
 #include <cctype>
 #include <nlohmann/json.hpp>
+#include <ranges>
 
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
@@ -133,6 +134,13 @@ std::vector<Credential> database_passwords(const DatabaseAddress& database) {
           {"", database.password}};
 }
 
+// A value that the user has also typed, such as the path of --webhook, must stay in the printed commands.
+bool is_in_options(const TrialOptions& options, const std::string& value) {
+  const auto has_it = [&](const std::string& text) { return text.contains(value); };
+  return std::ranges::any_of(options.command, has_it) ||
+         std::ranges::any_of(options.settings | std::views::values, has_it);
+}
+
 // An SQL client quotes a statement that fails. If that came from a file, no option has its password.
 void hide_sql_passwords(std::string& output) {
   for (const Credential& each : credentials_in(output)) {
@@ -169,8 +177,10 @@ Secrets::Secrets(const TrialOptions& options, EnvFiles files) : before_(options.
   }
   add_arguments(options.command);
   if (files == EnvFiles::read) {  // last, so that a secret of an option keeps its name
-    for (const InheritedVariable& each : env_file_variables(options, given_variables(options)))
+    for (const InheritedVariable& each : env_file_variables(options, given_variables(options))) {
       add_inherited_variable(each.name, each.value);
+      if (!is_in_options(options, each.value)) add_variable(each.name, each.value, Credentials::skipped);
+    }
   }
   std::ranges::stable_sort(secrets_, std::greater(), [](const Secret& each) { return each.value.size(); });
 }
@@ -194,7 +204,7 @@ bool Secrets::is_harmless(const std::string& name, const std::string& value) con
          (names_file(value) || mask(value, Text::quoted) == value);
 }
 
-void Secrets::add_variable(const std::string& name, const std::string& value) {
+void Secrets::add_variable(const std::string& name, const std::string& value, Credentials credentials) {
   const bool is_named_so = may_name_secret(name);
   if (!is_named_so && !is_secret_name(name) && is_plain_setting(name, value)) return;
   const Text widest = widest_for_variable(name, value);
@@ -205,7 +215,7 @@ void Secrets::add_variable(const std::string& name, const std::string& value) {
     if (part.size() >= kShortestSecret && (parts.size() == 1 || !is_local_address(part)))
       add({name, part}, widest);
   }
-  add_credentials(credentials_in(value));
+  if (credentials == Credentials::added) add_credentials(credentials_in(value));
 }
 
 // The consumer inherits this variable, and may print or store it.

@@ -47,7 +47,10 @@ class Secrets {
     const Secret* secret = nullptr;  // follows `plain`
   };
 
-  void add_variable(const std::string& name, const std::string& value);
+  enum class Credentials : std::uint8_t { added, skipped };  // those inside a value, such as a URL's password
+
+  void add_variable(const std::string& name, const std::string& value,
+                    Credentials credentials = Credentials::added);
   void add_arguments(const std::vector<std::string>& words);
   void add_inherited_variable(const std::string& name, const std::string& value);
   void add_credentials(const std::vector<Credential>& found);

@@ -17,14 +17,19 @@ std::string folder_of_consumer() {
 }
 
 bool holds_no_effect(const std::string& path) {
-  return is_stateless(path) || boost::contains(path, "/.cache/") || is_within(path, "/dev");
+  const std::optional<std::string> rest = part_below_project(path);
+  return is_stateless(path) || rest.value_or(path).contains("/.cache/") || (!rest && is_within(path, "/dev"));
 }
 
 // The project itself may lie in the temporary folder.
 bool is_temporary(const std::string& path) {
-  const View* const view = View::current();
-  const bool is_of_project = view != nullptr ? view->owns(path) : is_within(path, folder_of_consumer());
-  return !is_of_project && is_within_any(path, {"/tmp", "/var/tmp", fs::temp_directory_path()});
+  return !part_below_project(path) &&
+         is_within_any(with_real_paths(path), {"/tmp", "/var/tmp", fs::temp_directory_path()});
+}
+
+// As in wallets/*.json or wallets/*/balance. A number further up belongs to the place, and not to a customer.
+bool is_one_of_many(const fs::path& form) {
+  return (form.parent_path().filename() / form.filename()).string().contains('*');
 }
 
 bool is_file_in_view(const std::string& path) {
@@ -50,8 +55,8 @@ bool is_of_sqlite(const std::string& path) {
 std::string form_of_path(const std::string& path) {
   const std::string folder = folder_of_consumer();
   fs::path form;
-  for (const fs::path& part :
-       is_within(path, folder) ? fs::path(path).lexically_relative(folder) : fs::path(path)) {
+  for (const fs::path& part : is_within(path, folder) ? fs::path(path).lexically_relative(folder)
+                                                      : fs::path(with_real_paths(path))) {
     const std::string name = part.stem();
     const std::size_t word = name.find_last_not_of("0123456789");
     const bool is_numbered = !name.empty() && word + 1 < name.size() &&
@@ -116,6 +121,11 @@ void FileStore::note(const SystemCall& call, bool is_usual) {
   const bool is_new = !files_.contains(path) && history.runs.back().last_delivered > 1;
   File* const file = file_at(path);
   if (file == nullptr) return;
+  const bool overwrites =
+      call.change == Change::rename || call.change == Change::resize || call.change > Change::append;
+  if (overwrites && (file->owner != 0 || (!file->is_temporary && is_one_of_many(file->form))) &&
+      !is_of_sqlite(path))
+    rewritten_.before_write(path, file->form, file->owner);
   if (file->is_temporary) {
     file->is_appended = file->is_appended || call.change == Change::append;
     if (is_usual && file->is_appended)
@@ -126,8 +136,6 @@ void FileStore::note(const SystemCall& call, bool is_usual) {
     file->is_of_later_payment = true;
   file->has_usual_append = file->has_usual_append || (is_usual && call.change == Change::append);
   file->is_appended = file->is_appended || call.change == Change::append;
-  const bool overwrites =
-      call.change == Change::rename || call.change == Change::resize || call.change > Change::append;
   if (is_usual && overwrites && file->owner == 0 && size_in_view(path) > 0 && !is_of_sqlite(path))
     traits.uncompared["files:" + file->form] =
         "each payment overwrites that file, and Ackboard compares no contents";
@@ -163,6 +171,7 @@ void FileStore::note_uncounted(const std::string& path, const File& file) {
 
 // A file with a fixed name is created only once, so its presence says nothing about a payment.
 void FileStore::read(Snapshot& snapshot) {
+  rewritten_.update_questions();
   std::map<std::string, TableWriter> tables;
   const auto add = [&](const std::string& name, const char* change, JobId owner) {
     std::string row;

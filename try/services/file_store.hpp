@@ -8,6 +8,7 @@
 
 #include "try/live/service.hpp"
 #include "try/process/system_calls.hpp"
+#include "try/services/rewritten_files.hpp"
 
 namespace ackboard::trial {
 
@@ -38,6 +39,7 @@ class FileStore : private ServiceContext {
   void note_uncounted(const std::string& path, const File& file);
 
   std::map<std::string, File> files_;  // by the consumer's path
+  RewrittenFiles rewritten_{*this};
   std::shared_ptr<RowFile> row_file_ = std::make_shared<RowFile>();
 };
 

@@ -122,7 +122,7 @@ def correct_handler(random, source):
     steps = design(provider_calls(random), [step(name) for name in writes])
     has_status = paid() in steps or step("claim_order") in steps
     add_extras(random, source, store, steps)
-    return {
+    handler = {
         "source": source, "store": store, "design": design.__name__, "mutations": [], "steps": steps,
         "older_steps": [step("open_order", status="pending")] if has_status and random.random() < 0.4 else [],
         "errors": reactions(random),
@@ -135,3 +135,7 @@ def correct_handler(random, source):
         "tables": {role: {"name": random.choice(names.split()), "key": key, "value": random.choice(values.split()),
                           "type": kind} for role, (names, key, values, kind) in TABLES.items()},
     }
+    # Only Lambda can retry an unreadable message without its neighbours.
+    if source == "kafka" or handler["batch"]["after_failure"] != "continue":
+        handler["batch"]["unreadable"] = "skip"
+    return handler

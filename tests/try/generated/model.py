@@ -7,7 +7,7 @@ The rules:
 - After the faults, every message can still be finished.
 - A declined charge is not followed by the changes that follow a successful one. It may be retried forever, but
   once it is acknowledged, other payments must finish.
-- An unreadable message may block its neighbours, but they may not be lost.
+- An unreadable message may stay in its queue, but its neighbours must finish.
 """
 import collections
 
@@ -80,7 +80,7 @@ class Search:
         self.expected = sum_of_payments(handler, workload.events)
         is_lone_decline = workload.declines and len(workload.events) == 1
         self.forbidden = facts_after_charge(handler) if is_lone_decline else set()
-        self.may_block = is_lone_decline or None in workload.events
+        self.may_block = is_lone_decline
         self.faults_before, self.layer = {}, []
 
     def excess(self, facts):
@@ -131,8 +131,9 @@ class Search:
         for state, results in self.layer.items():
             for result in results:
                 sources[result].append(state)
-        waiting = [state for state in (*sources, *self.layer)
-                   if state not in self.layer or not (state.queue or any(state.workers))]
+        events = self.workload.events
+        waiting = [state for state in (*sources, *self.layer) if state not in self.layer
+                   or not (any(events[position] for position in state.queue) or any(state.workers))]
         can_end = set()
         while waiting:
             can_end.add(waiting[-1])

@@ -1,5 +1,6 @@
 """A consumer that uses aiokafka. It is correct unless its argument is auto-commit."""
 import asyncio
+import contextlib
 import json
 import os
 import sys
@@ -17,7 +18,8 @@ async def main(is_automatic):
     async with AIOKafkaConsumer("payments", bootstrap_servers=os.environ["KAFKA_BOOTSTRAP_SERVERS"],
                                 group_id="billing", enable_auto_commit=is_automatic) as consumer:
         async for record in consumer:
-            await asyncio.to_thread(charge, json.loads(record.value)["order_id"])
+            with contextlib.suppress(json.JSONDecodeError):
+                await asyncio.to_thread(charge, json.loads(record.value)["order_id"])
             if not is_automatic:
                 await consumer.commit()
 

@@ -54,6 +54,8 @@ def consume():
             (charge_unless_busy if "skips-if-locked" in traits else charge)(json.loads(record.value())["order_id"])
             if "forwards" in traits:
                 produce("receipts", record.value())
+        except json.JSONDecodeError:
+            pass
         except OSError as error:
             if "hangs-after-402" in traits and getattr(error, "code", 0) == 402:
                 consumer.commit(record, asynchronous=False)

@@ -8,10 +8,18 @@ async function charge(record, key = orderOf(record)) {
   if (!response.ok) throw new Error(`status ${response.status}`);
 }
 
-const chargeAll = (records, keyOf = orderOf) => Promise.all(records.map(record => charge(record, keyOf(record))));
+function isReadable(record) {
+  try {
+    return orderOf(record) !== undefined;
+  } catch {
+    return false;
+  }
+}
+
+const chargeAll = (records, keyOf = orderOf) => Promise.all(records.filter(isReadable).map(record => charge(record, keyOf(record))));
 
 const untilFailure = identify => async ({Records}) => {
-  for (const record of Records) {
+  for (const record of Records.filter(isReadable)) {
     try {
       await charge(record);
     } catch {

@@ -1,6 +1,7 @@
-"""random_changes.py SEED REVERSED_PROJECT: changes the files of its working folder at random.
+"""random_changes.py SEED REVERSED_PLACE...: changes the files of its working folder at random.
 
-Near its end it also uses the project's real path, which it gets backwards so that nothing translates it.
+It also creates entries in $HOME and in the first place, a temporary folder. Near its end it changes all places, which
+have the same files as the working folder. It gets their real paths backwards, so that nothing translates them.
 It adds a byte to $SIGNALS/changes for each change that succeeds.
 """
 import contextlib
@@ -11,7 +12,7 @@ import shutil
 import sys
 from pathlib import Path
 
-chance, real = random.Random(int(sys.argv[1])), sys.argv[2][::-1]
+chance, places = random.Random(int(sys.argv[1])), [each[::-1] for each in sys.argv[2:]]
 log = os.open(os.path.join(os.environ["SIGNALS"], "changes"), os.O_WRONLY | os.O_CREAT | os.O_APPEND)
 
 
@@ -51,6 +52,13 @@ def write_through(make_link, start):
     write(name, "ab")
 
 
+def create_in(folder):
+    name, other = (os.path.join(folder, f"own{chance.randrange(8)}") for _ in range(2))
+    chance.choice([lambda: write(name, "ab"), lambda: os.makedirs(name + "/inner", 0o500), lambda: os.remove(name),
+                   lambda: os.symlink(places[-1], name + "-link"), lambda: os.replace(name, other),
+                   lambda: shutil.move(old("."), name)])()
+
+
 CHANGES = [
     lambda at: write(chance.choice([old, new])(at), chance.choice(["wb", "ab", "r+b"])),
     lambda at: write_to_memory(old(at)), lambda at: change_open_file(old(at)), lambda at: remove_by_folder(old(at)),
@@ -63,5 +71,8 @@ CHANGES = [
 
 for step in range(600):
     with contextlib.suppress(OSError, ValueError):
-        chance.choice(CHANGES)(real if step > 300 and chance.random() < 0.5 else ".")
+        if step % 5 == 0:
+            create_in(chance.choice([places[0], os.environ["HOME"]]))
+        else:
+            chance.choice(CHANGES)(chance.choice(places) if step > 300 and chance.random() < 0.5 else ".")
         os.write(log, b".")

@@ -527,7 +527,10 @@ def poll(channel):
     while True:
         method, _, body = channel.basic_get(payments)
         if method:
-            keyed(channel, method, json.loads(body)["order_id"])
+            try:
+                keyed(channel, method, json.loads(body)["order_id"])
+            except json.JSONDecodeError:
+                channel.basic_reject(method.delivery_tag, requeue=False)
         else:
             time.sleep(0.02)
 
@@ -572,7 +575,12 @@ if design != "auto_ack":
 
 def handle(channel, method, properties, body):
     global message
-    message = json.loads(body)
+    try:
+        message = json.loads(body)
+    except ValueError:
+        if design != "auto_ack":
+            channel.basic_reject(method.delivery_tag, requeue=False)
+        return
     order = message["order_id"]
     if design == "auto_ack":
         charge(order, order)

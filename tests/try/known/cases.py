@@ -302,7 +302,7 @@ CASES = {
     "lock:fee_per_retry": Case(LOCK, FAIL),
     "kafka": Case(BATCH, PASS),
     "kafka:poison_drops": Case(BATCH, FAIL, says=("unreadable",)),
-    "kafka:poison_blocks": Case(BATCH, PASS, says=("unreadable",)),
+    "kafka:poison_blocks": Case(BATCH, FAIL, says=("unreadable",)),
     "kafka:skip_on_error": Case(BATCH, FAIL),
     "kafka:last_wins": Case(BATCH, FAIL),
 }

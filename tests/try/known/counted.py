@@ -12,14 +12,18 @@ def sql(text, *values):
         db.execute(text, values)
 
 
+def fulfill(order):
+    body = json.dumps({"order": order, "amount": 999}).encode()
+    url = os.environ["PAYMENTS_URL"] + "/v1/charges"
+    urllib.request.urlopen(urllib.request.Request(url, body, {"Idempotency-Key": order})).read()
+    sql("insert into orders values (?, 'paid', 1) on conflict do update set deliveries = deliveries + 1", order)
+
+
 class Hook(BaseHTTPRequestHandler):
     def do_POST(self):
         event = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        order = event["data"]["object"]["metadata"]["order_id"]
-        body = json.dumps({"order": order, "amount": 999}).encode()
-        url = os.environ["PAYMENTS_URL"] + "/v1/charges"
-        urllib.request.urlopen(urllib.request.Request(url, body, {"Idempotency-Key": order})).read()
-        sql("insert into orders values (?, 'paid', 1) on conflict do update set deliveries = deliveries + 1", order)
+        if event["type"] == "payment_intent.succeeded":
+            fulfill(event["data"]["object"]["metadata"]["order_id"])
         self.send_response(200)
         self.end_headers()
 

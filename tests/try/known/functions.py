@@ -1,4 +1,5 @@
 """Lambda handlers."""
+import contextlib
 import json
 import time
 import urllib.error
@@ -9,6 +10,12 @@ from shop import BUG, charge
 
 def order_of(record):
     return json.loads(record["body"])["order_id"]
+
+
+def readable_orders(event):
+    for record in event["Records"]:
+        with contextlib.suppress(json.JSONDecodeError):
+            yield order_of(record)
 
 
 def poison(event, _):
@@ -41,9 +48,9 @@ def retried_batch(event, _):
 
 def rate_limit(event, _):
     """Bug: a 429 is taken for a final refusal."""
-    for record in event["Records"]:
+    for order in readable_orders(event):
         try:
-            charge(order_of(record))
+            charge(order)
         except urllib.error.HTTPError as error:
             if error.code >= 500 or error.code == 409 or (error.code == 429 and not BUG):
                 raise
@@ -51,7 +58,7 @@ def rate_limit(event, _):
 
 def lease_of_timeout(event, context):
     """A claim lasts as long as the invocation may. Bug: a message whose claim is taken counts as done."""
-    for order in map(order_of, event["Records"]):
+    for order in readable_orders(event):
         claim = Path(order + ".claim")
         if claim.exists() and float(claim.read_text() or 0) > time.time():
             if BUG:

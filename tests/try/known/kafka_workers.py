@@ -63,7 +63,11 @@ def main(handler):
         for record in consumer.consume(10 if handler is dated_key else 1, 0.2):
             if record.error():
                 continue
-            if handler(record, json.loads(record.value())["id"]) is False:
+            try:
+                order = json.loads(record.value())["id"]
+            except ValueError:
+                order = None
+            if order and handler(record, order) is False:
                 consumer.seek(TopicPartition(record.topic(), record.partition(), record.offset()))
             else:
                 consumer.commit(record, asynchronous=False)

@@ -131,7 +131,8 @@ bool is_sent_by_other_worker(const History& history, const Job& job, SendPoints 
 bool only_pauses(const History& history, const Job& job, const TrialFault& fault, SendPoints points) {
   const Traits& traits = history.traits;
   const FaultKind& kind = kind_of(fault.action);
-  if (traits.further.runs_again) return kind.makes(Move::redeliver);
+  if (traits.further.runs_again)
+    return kind.makes(Move::redeliver) && std::ranges::none_of(history.runs[job.run].story, is_long_pause);
   const bool is_endpoint = traits.further.sends_rivals && !traits.further.republishes;
   if (kind.makes(Move::overtake) && !is_endpoint)
     return fault.moment.job == job.number && history.runs[job.run].exits == 0 &&

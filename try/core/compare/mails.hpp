@@ -12,6 +12,10 @@
 
 namespace ackboard::trial {
 
+// Begins the line of a story after which a paused run may have lost its lock.
+inline constexpr const char* kLongPauseLine = "The first run stays paused for ";
+inline bool is_long_pause(const StoryLine& line) { return line.text.starts_with(kLongPauseLine); }
+
 // Whether a response file excuses the job's repeats of this operation.
 bool may_repeat_request(const History& history, const Job& job, const std::string& operation);
 // Whether the job repeated one of its usual mails, although no fault hit that gap.

@@ -6,6 +6,7 @@
 #include "try/core/compare/expiring_keys.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/sequence.hpp"
+#include "try/core/compare/sibling_events.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/lost_notifications.hpp"
@@ -75,6 +76,11 @@ void assume_superseded(const History& history, TrialAssumptions& all) {
 TrialAssumptions assumptions_of(const TrialOptions& options, const History& history,
                                 const TrialAnswer& answer) {
   TrialAssumptions all = history.traits.assumptions;
+  if (ignores_event_types(history))
+    all["one event type"] = {
+        "your endpoint receives only one type of event; an event of an unrelated type had the effects of a "
+        "payment",
+        "Check the event's type, or subscribe the endpoint to only that type."};
   assume_batches(history, all);
   assume_untested(options, history, all);
   assume_retry_window(options, history, all);

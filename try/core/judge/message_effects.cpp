@@ -439,6 +439,9 @@ bool abandons_write(const Job& job) {
 
 std::string cause_of_wrong_effects(const History& history) {
   if (history.traits.certain_losses.contains("job")) return std::string(kEarlyJobCause) + " " + kEarlyJobFix;
+  if (history.traits.certain_losses.contains("response"))
+    return "The sender counts each late response as a failure. Store the event and respond, then do the "
+           "work.";
   if (!history.baseline.standard) return "";
   const Run& run = history.fault_free();
   const std::map<std::string, std::string> wrong = wrong_effects(history);

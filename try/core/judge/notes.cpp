@@ -3,7 +3,6 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/core/compare/sibling_events.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/progress.hpp"
@@ -66,10 +65,6 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
     if (repeats_mail(history, run)) ++mails;
     if (run.had_ack_timeout) ++timeouts;
   }
-  if (ignores_event_types(history))
-    notes.emplace_back(
-        "An event of an unrelated type had the effects of a payment, so Ackboard skipped \"second event "
-        "type\". Subscribe this endpoint to only one type, or check the type.");
   if (repeats > 0)
     notes.push_back("Under " + counted(repeats, "fault") +
                     ", your consumer published a message more than once. The consumers of that message must "
@@ -126,16 +121,10 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   const Traits& traits = history.traits;
   const bool commits = std::ranges::count(answer.sights, MomentKind::committed, &Sight::kind) > 0;
   const bool passes = std::ranges::none_of(answer.rows, is_new_failure);
-  const auto blocks = [](const Run& run) { return blocked_job(run) != nullptr; };
-  if (options.setting("strict").empty() && std::ranges::any_of(finished_runs(history), blocks))
-    answer.notes.emplace_back(
-        "An unreadable message holds up good ones: your consumer stops at it, or keeps retrying its batch. "
-        "If that is not your policy, reject or dead-letter that message alone. --strict makes this warning a "
-        "failure.");
   add_observations(history, answer.notes);
   add_margins(history, answer);
   answer.reruns_at_once = !traits.immediate_rerun.empty();
-  if (answer.reruns_at_once) answer.notes.push_back(traits.immediate_rerun);
+  if (answer.reruns_at_once && traits.has_recurring_work) answer.notes.push_back(traits.immediate_rerun);
   note_refusals(history, answer);
   const std::size_t known_gaps = answer.not_tested.size();
   if (passes) note_unshared_account(history, answer);

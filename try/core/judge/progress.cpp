@@ -287,9 +287,10 @@ RunFinding check_missed_fault(RunFinding result) {
   return result;
 }
 
-RunFinding check_blocking(const TrialOptions& options, const Run& run) {
-  const Job* const job = blocked_job(run);
-  if (job == nullptr || options.setting("strict").empty()) return {};
+RunFinding check_blocking(const Run& run) {
+  const auto job = std::ranges::find_if(
+      run.jobs, [](const Job& each) { return each.can_succeed() && !each.is_withheld && !each.is_settled; });
+  if (!run.is_blocked || run.target_role != JobRole::unreadable || job == run.jobs.end()) return {};
   return {Outcome::lost,
           job->name() + " is held up by the unreadable message",
           {Harm::never_accepted},
@@ -340,12 +341,6 @@ void doubt_unjudged_run(const Run& run, TrialAnswer& answer) {
   }
 }
 
-const Job* blocked_job(const Run& run) {
-  const auto job = std::ranges::find_if(
-      run.jobs, [](const Job& each) { return each.can_succeed() && !each.is_withheld && !each.is_settled; });
-  return run.is_blocked && run.target_role == JobRole::unreadable && job != run.jobs.end() ? &*job : nullptr;
-}
-
 std::string gap_in(const TrialOptions& options, const History& history, const Run& run, const TrialRow& row) {
   if (run.end == RunEnd::start_deadline && !run.is_next_day) return "";
   if (run.has_other_types()) return gap_in_other_types(history, run, row);
@@ -384,7 +379,7 @@ std::optional<TrialRow> reported_row(const TrialOptions& options, const History&
         result,
         Excuse{Doubt::not_hit,
                row.found + ", but a request that names no payment may have been counted for another one"});
-  report_finding(worst_of({result, check_blocking(options, run)}), row);
+  report_finding(worst_of({result, check_blocking(run)}), row);
   const bool is_omitted =
       options.fault.empty()
           ? !run.is_serial() && (row.outcome == Outcome::holds || may_be_miscounted(history, run, row))

@@ -10,9 +10,6 @@ namespace ackboard::trial {
 RunFinding judge_progress(const History& history, const Run& run, const SourceKind& source,
                           const RunFinding& effects);
 
-// The good message that waits behind an unreadable one, or null.
-const Job* blocked_job(const Run& run);
-
 inline constexpr const char* kUnnamedStepMissed =
     "some steps that name no payment (your worker did not take them again)";
 

@@ -164,7 +164,8 @@ std::vector<std::string> weakenings_of(const TrialOptions& options, const TrialS
   std::vector<std::string> found;
   for (const std::string& check : before.checks) {
     const auto is_kept = [&](const std::string& each) { return matches_stored(options, check, each); };
-    if (std::ranges::any_of(now.checks, is_kept)) continue;
+    // Every trial makes the check that a stored baseline calls --strict.
+    if (check == "--strict" || std::ranges::any_of(now.checks, is_kept)) continue;
     const std::size_t at = check.find(kAtLeast);
     const std::string start = at == check.npos ? "" : check.substr(0, at + kAtLeast.size());
     const auto other = now.checks.lower_bound(start);

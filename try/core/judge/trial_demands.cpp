@@ -66,7 +66,7 @@ TrialSummary demands_of(const TrialOptions& options, const History& history) {
   summary.source = source_of(options).selector.name;
   summary.fingerprints = options.fingerprints;
   for (const std::string name : {"contract", "database", "emulator", "smtp", "worker", "sequence", "older",
-                                 "account", "objects", "every", "strict", "exhaustive", "fresh"}) {
+                                 "account", "objects", "every", "exhaustive", "fresh"}) {
     if (!options.setting(name).empty()) summary.checks.insert("--" + name);
   }
   for (const std::string name : {"final-status", "event", "github", "shopify"}) {

@@ -52,17 +52,30 @@ SharedClock::SharedClock() {
   require(current_clock == nullptr, "a process can have only one clock");
   require(skipped_time == Elapsed(0), "time was skipped without a clock");
   current_clock = this;
-  error_ = open().error_or("");
+  try {
+    error_ = open().error_or("");
+  } catch (const std::system_error&) {
+    current_clock = nullptr;
+    close(file_descriptor_);
+    throw;
+  }
   if (!error_.empty()) current_clock = nullptr;
 }
 
 SharedClock::~SharedClock() {
   if (file_ != nullptr) munmap(file_, sizeof(ClockFile));
+  close(file_descriptor_);
   current_clock = nullptr;
   skipped_time = Elapsed(0);
 }
 
 SharedClock* SharedClock::current() { return current_clock; }
+
+// On a full disk, the first use of a mapped page without its block would end the process with SIGBUS.
+void SharedClock::reserve(std::size_t offset, std::size_t size) const {
+  const int error = posix_fallocate(file_descriptor_, static_cast<off_t>(offset), static_cast<off_t>(size));
+  if (error == ENOSPC || error == EDQUOT) throw std::system_error(error, std::generic_category());
+}
 
 // A temporary server may run as another user. Other users cannot list the folder, or guess the file's name.
 std::expected<void, std::string> SharedClock::open() {
@@ -72,11 +85,12 @@ std::expected<void, std::string> SharedClock::open() {
   name_ = "clock-" + std::to_string(random()) + std::to_string(random()) + std::to_string(random());
   const int file =
       ::open((guard_.folder() + "/" + name_).c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  file_descriptor_ = file;
+  reserve(0, offsetof(ClockFile, steps));
   const bool is_made = ftruncate(file, sizeof(ClockFile)) == 0 && fchmod(file, 0666) == 0 &&
                        chmod(preload_.c_str(), 0755) == 0 && chmod(guard_.folder().c_str(), 0711) == 0;
   void* const address =
       is_made ? mmap(nullptr, sizeof(ClockFile), PROT_READ | PROT_WRITE, MAP_SHARED, file, 0) : MAP_FAILED;
-  close(file);
   if (address == MAP_FAILED) return std::unexpected("Ackboard cannot create the file of its clock");
   file_ = static_cast<ClockFile*>(address);
   const char* const script =
@@ -110,6 +124,9 @@ void SharedClock::advance(Elapsed step) {
   require(step > Elapsed(0), "the trial's clock must go forward");
   require(!is_full(), "the trial's clock has no room for another step");
   require(skipped_time == offset_, "the skipped time has changed without the clock");
+  constexpr std::size_t kStepsAtOnce = 4'096;
+  if (const std::size_t count = file_->step_count; count % kStepsAtOnce == 0)
+    reserve(offsetof(ClockFile, steps) + count * sizeof(ClockStep), kStepsAtOnce * sizeof(ClockStep));
   offset_ += step;
   skipped_time = offset_;
   const Elapsed real_time = std::chrono::system_clock::now().time_since_epoch();

@@ -44,7 +44,10 @@ class SharedClock {
  private:
   [[nodiscard]] std::expected<void, std::string> open();
 
+  void reserve(std::size_t offset, std::size_t size) const;
+
   ProcessGuard guard_;
+  int file_descriptor_ = -1;
   std::string name_, preload_, error_;
   ClockFile* file_ = nullptr;
   Elapsed offset_{0};  // the sum of the steps; any process can overwrite its copy in the file

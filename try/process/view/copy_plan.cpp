@@ -1,8 +1,6 @@
 #include "try/process/view/copy_plan.hpp"
 
-#include <fcntl.h>
 #include <fnmatch.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <fstream>
@@ -14,58 +12,24 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::uintmax_t kLargeBytes = 64U << 20U, kLargeEntries = 2'000, kLargestScript = 256U << 10U;
+constexpr std::uintmax_t kLargestScript = 256U << 10U;
 
 // In a folder of dependencies, these hold what leads back into the project: script headers, editable
 // installs, workspace links and Composer's autoloader.
 constexpr std::array kFoldersWithPaths{"bin",      ".bin",          "lib", "lib64",
                                        "python3*", "site-packages", "@*",  "composer"};
 
-bool holds_dependencies(const fs::path& folder) {
-  return folder.filename() == "node_modules" || entry_status(folder / "pyvenv.cfg") ||
-         entry_status(folder / "conda-meta") || entry_status(folder / "composer/autoload_real.php");
-}
-
-bool is_large_folder(const fs::path& folder) {
-  std::uintmax_t bytes = 0, entries = 0;
-  std::error_code failed;
-  for (fs::recursive_directory_iterator each(folder, fs::directory_options::skip_permission_denied, failed);
-       each != end(each); each.increment(failed)) {
-    if (const auto status = entry_status(each->path())) bytes += static_cast<std::uintmax_t>(status->st_size);
-    if (++entries > kLargeEntries || bytes > kLargeBytes) return true;
-  }
-  return false;
-}
-
-// A container often runs as another user than the checkout's owner, which Git would refuse.
-std::set<std::string> ignored_by_git(const std::string& root, const ProcessGuard& guard) {
-  if (!entry_status(root + "/.git")) return {};
-  const std::string list = guard.folder() + "/ignored";
-  const int output = open(list.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600),
-            errors = open("/dev/null", O_WRONLY | O_CLOEXEC);
-  const Launched git =
-      launch({{"git", "-c", "safe.directory=" + root, "-c", "core.fsmonitor=false", "-C", root, "ls-files",
-               "-z", "--others", "--ignored", "--exclude-standard", "--directory"},
-              {},
-              output,
-              errors},
-             guard);
-  for (const int descriptor : {output, errors}) close(descriptor);
-  if (git.fault != 0) return {};
-  while (waitpid(git.group, nullptr, 0) < 0 && errno == EINTR) {
-  }
-  guard.forget(git.group);
-  std::set<std::string> paths;
-  std::ifstream file(list, std::ios::binary);
-  for (std::string name; std::getline(file, name, '\0');)
-    paths.insert(root + "/" + name.substr(0, name.size() - (name.ends_with('/') ? 1 : 0)));
-  return paths;
+bool is_sqlite_file(const std::string& path) {
+  constexpr std::string_view kHeader = "SQLite format 3";
+  std::string start(kHeader.size(), ' ');
+  std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
+  return start == kHeader || path.ends_with("-wal");
 }
 
 class CopyPlanner {
  public:
-  CopyPlanner(const Project& project, const ProcessGuard& guard)
-      : project_(project), ignored_(ignored_by_git(project.root, guard)) {}
+  CopyPlanner(const Project& project, const std::set<std::string>& ignored)
+      : project_(project), ignored_(ignored) {}
 
   std::vector<CopyStep> plan() {
     for (const std::string& folder : project_.folders) add(folder, Rule::usual);
@@ -81,7 +45,8 @@ class CopyPlanner {
     const std::optional<struct stat> status = entry_status(path);
     if (!status) return;
     if (rule == Rule::usual && ignored_.contains(path)) rule = Rule::ignored;
-    if (std::ranges::count(project_.added, path) > 0) rule = Rule::copied;
+    const bool is_added = std::ranges::contains(project_.added, path);
+    if (is_added) rule = Rule::copied;
     const auto size = static_cast<std::uintmax_t>(status->st_size);
     const bool is_readable = access(path.c_str(), S_ISDIR(status->st_mode) ? R_OK | X_OK : R_OK) == 0;
     if (S_ISLNK(status->st_mode)) {
@@ -90,6 +55,7 @@ class CopyPlanner {
       add_folder(path, rule_in(path, rule));
     } else if (!S_ISREG(status->st_mode) || !is_readable || rule == Rule::linked ||
                (rule == Rule::ignored && size > kLargeBytes) ||
+               (rule == Rule::copied && size > kLargeBytes && !is_added && !is_sqlite_file(path)) ||
                (rule == Rule::dependencies && size > kLargestScript)) {
       steps_.push_back({Kind::link, path});
     } else {
@@ -134,15 +100,15 @@ class CopyPlanner {
   }
 
   const Project& project_;
-  std::set<std::string> ignored_;
+  const std::set<std::string>& ignored_;
   std::vector<CopyStep> steps_;
   std::uintmax_t bytes_ = 0, files_ = 0;
 };
 
 }  // namespace
 
-std::vector<CopyStep> plan_copy(const Project& project, const ProcessGuard& guard) {
-  return CopyPlanner(project, guard).plan();
+std::vector<CopyStep> plan_copy(const Project& project, const std::set<std::string>& ignored) {
+  return CopyPlanner(project, ignored).plan();
 }
 
 }  // namespace ackboard::trial

@@ -1,8 +1,8 @@
 // Decides which entries of a project a copy holds, and which it only links. This changes no file.
 #pragma once
 
-#include "try/process/processes.hpp"
 #include "try/process/view/project.hpp"
+#include "try/process/view/project_parts.hpp"
 
 namespace ackboard::trial {
 
@@ -18,6 +18,6 @@ struct CopyStep {
 };
 
 // Throws ViewError as soon as the files exceed the limits of a copy.
-std::vector<CopyStep> plan_copy(const Project& project, const ProcessGuard& guard);
+std::vector<CopyStep> plan_copy(const Project& project, const std::set<std::string>& ignored);
 
 }  // namespace ackboard::trial

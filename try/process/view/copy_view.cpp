@@ -1,5 +1,5 @@
 // A view without namespaces. The copy of /home/ann/shop is PREFIX/home/ann/shop, and links beside it keep a
-// relative path such as ../shared working.
+// relative path such as ../shared working. $HOME is PREFIX/home/ann, whose entries are such links too.
 #include <fnmatch.h>
 #include <unistd.h>
 
@@ -8,10 +8,10 @@
 
 #include "io/files/embedded.hpp"
 #include "io/files/whole_file.hpp"
-#include "try/process/environment.hpp"
 #include "try/process/preloads.hpp"
 #include "try/process/view/copy_plan.hpp"
 #include "try/process/view/file_tree.hpp"
+#include "try/process/view/launchers.hpp"
 #include "try/process/view/path_translation.hpp"
 #include "try/process/view/view.hpp"
 
@@ -25,6 +25,17 @@ namespace {
 // Other files stay as they are, because "/app/orders" in a source file may be a URL.
 constexpr std::array kFilesWithPaths{"*.pth",    "*.egg-link", "__editable__*", "pyvenv.cfg",
                                      "activate", ".env",       ".env.*"};
+
+constexpr std::size_t kMostNeighbors = 1'000;  // a folder such as /tmp is no part of a workspace
+
+// Programs create their own folders in these parts of the home folder. Each precedes its contents.
+constexpr std::array<std::pair<const char*, const char*>, 6> kFoldersOfHome{
+    {{"", "HOME"},
+     {"/.cache", "XDG_CACHE_HOME"},
+     {"/.config", "XDG_CONFIG_HOME"},
+     {"/.local", ""},
+     {"/.local/share", "XDG_DATA_HOME"},
+     {"/.local/state", "XDG_STATE_HOME"}}};
 
 // How many bytes at the start of a file may name the project.
 std::size_t part_with_paths(const fs::path& file) {
@@ -42,14 +53,17 @@ std::size_t part_with_paths(const fs::path& file) {
 
 class CopyView : public View {
  public:
-  CopyView(const Project& given, const std::string& folder)
-      : View(given), prefix_(folder + "/copy"), python_folder_(folder + "/python") {
+  CopyView(const Project& given, const std::string& folder, Variables defaults)
+      : View(given),
+        prefix_(folder + "/copy"),
+        python_folder_(folder + "/python"),
+        defaults_(std::move(defaults)) {
     note_copy_prefix(prefix_);
     write_trial_file(python_folder_ + "/sitecustomize.py", view_files().front().text);
   }
 
   void fill(const std::vector<CopyStep>& steps, const std::function<bool()>& interrupted) {
-    std::set<std::string> parents;
+    std::set<std::string> parents = add_home();
     for (fs::path each : project.folders) {
       fs::create_directories(prefix_ + each.parent_path().string());
       while (each.has_relative_path()) parents.insert(each = each.parent_path());
@@ -71,6 +85,7 @@ class CopyView : public View {
       if (name == "PYTHONPATH" || inside(value) != value) given.emplace(name, value);
     }
     for (auto& variable : given) variable.second = inside(variable.second);
+    given.insert(defaults_.begin(), defaults_.end());
     given["PWD"] = working_folder_;
     given["ACKBOARD_VIEW"] = prefix_ + "\n" + boost::join(project.folders, "\n");
     std::string& python_path = given["PYTHONPATH"];
@@ -89,6 +104,8 @@ class CopyView : public View {
   [[nodiscard]] std::string reach(const std::string& path) const override { return path; }
   [[nodiscard]] bool owns(const std::string& path) const override { return is_within(path, prefix_); }
 
+  [[nodiscard]] bool is_copy() const override { return true; }
+
   [[nodiscard]] std::string linked_part(const std::string& real) const override {
     for (fs::path each = real; each.has_relative_path(); each = each.parent_path()) {
       if (links_.contains(each)) return each;
@@ -97,6 +114,25 @@ class CopyView : public View {
   }
 
  private:
+  // Returns the folders that the copy has in the place of the home folder's.
+  std::set<std::string> add_home() {
+    std::set<std::string> folders;
+    for (const auto& [part, variable] : kFoldersOfHome) {
+      const fs::path real = project.home + part;
+      std::error_code missing;
+      if (project.home.empty() || (*part != '\0' && !folders.contains(real.parent_path())) ||
+          is_within_any(real.string(), project.folders) || !is_directory(fs::symlink_status(real, missing)) ||
+          names_in(real).size() > kMostNeighbors)
+        continue;
+      fs::create_directories(prefix_ + real.string());
+      folders.insert(real);
+      const char* const value = std::getenv(variable);
+      if (value != nullptr && fs::equivalent(value, real, missing))
+        defaults_[variable] = prefix_ + real.string();
+    }
+    return folders;
+  }
+
   void take(const CopyStep& step) {
     const std::string copy = prefix_ + step.path;
     switch (step.kind) {
@@ -134,7 +170,6 @@ class CopyView : public View {
 
   // The copy stays as private as the folders around the project are.
   void link_neighbors(const std::string& parent) const {
-    constexpr std::size_t kMostNeighbors = 1'000;  // a folder such as /tmp is no part of a workspace
     const std::vector<std::string> names = names_in(parent);
     for (std::size_t each = 0; each < names.size() && names.size() <= kMostNeighbors; ++each) {
       const std::string real = fs::path(parent) / names[each];
@@ -145,15 +180,17 @@ class CopyView : public View {
   }
 
   std::string prefix_, python_folder_, working_folder_ = inside(project.working_folder);
+  Variables defaults_;           // --env overrides them
   std::set<std::string> links_;  // real paths
 };
 
 }  // namespace
 
-std::unique_ptr<View> copy_view(const Project& project, const std::string& folder, const ProcessGuard& guard,
-                                const std::function<bool()>& interrupted) {
-  const std::vector<CopyStep> steps = plan_copy(project, guard);
-  auto view = std::make_unique<CopyView>(project, folder);
+std::unique_ptr<View> copy_view(const Project& project, const std::set<std::string>& ignored,
+                                const ProcessGuard& guard, const std::function<bool()>& interrupted) {
+  const std::vector<CopyStep> steps = plan_copy(project, ignored);
+  auto view = std::make_unique<CopyView>(project, fs::canonical(guard.folder()),
+                                         launcher_variables(project, steps, guard, interrupted));
   view->fill(steps, interrupted);
   return view;
 }

@@ -39,7 +39,8 @@ void copy_attributes(const std::string& original, const std::string& copy) {
     std::ignore = lchown(copy.c_str(), status->st_uid, status->st_gid);
   } else if (status->st_uid != geteuid()) {
     const auto bit = [&](int kind, mode_t flag) { return access(original.c_str(), kind) == 0 ? flag : 0U; };
-    mode = (mode & (S_IRWXG | S_IRWXO)) | bit(R_OK, S_IRUSR) | bit(W_OK, S_IWUSR) | bit(X_OK, S_IXUSR);
+    mode =
+        (mode & (S_ISVTX | S_IRWXG | S_IRWXO)) | bit(R_OK, S_IRUSR) | bit(W_OK, S_IWUSR) | bit(X_OK, S_IXUSR);
   }
   if (!S_ISLNK(status->st_mode)) chmod(copy.c_str(), mode);
 #ifdef __linux__
@@ -60,6 +61,20 @@ void copy_tree(const std::string& original, const std::string& copy) {
     fs::copy_file(original, copy);
   }
   copy_attributes(original, copy);
+}
+
+void remove_tree(const std::string& path) {
+  if (const std::optional<struct stat> status = entry_status(path); status && S_ISDIR(status->st_mode)) {
+    chmod(path.c_str(), S_IRWXU);
+    for (const std::string& name : names_in(path)) remove_tree(fs::path(path) / name);
+  }
+  std::error_code stays;
+  fs::remove(path, stays);
+}
+
+bool is_sticky_folder(const std::string& path) {
+  const std::optional<struct stat> status = entry_status(path);
+  return status && S_ISDIR(status->st_mode) && (status->st_mode & S_ISVTX) != 0;
 }
 
 }  // namespace ackboard::trial

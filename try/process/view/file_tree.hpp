@@ -26,5 +26,10 @@ std::vector<std::string> names_in(const std::string& folder);
 void copy_attributes(const std::string& original, const std::string& copy);
 // Copies a file, a symbolic link, or a folder with all that it holds. Throws if it cannot.
 void copy_tree(const std::string& original, const std::string& copy);
+// Removes as much as it can, also from folders that are closed to their owner. It follows no symbolic link.
+void remove_tree(const std::string& path);
+
+// Whether this is a folder with the sticky bit, in which all users keep their temporary files.
+bool is_sticky_folder(const std::string& path);
 
 }  // namespace ackboard::trial

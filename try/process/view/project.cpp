@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <boost/algorithm/string.hpp>
+#include <fstream>
 
 #include "try/process/view/file_tree.hpp"
 
@@ -16,10 +17,33 @@ std::string work_tree_around(const fs::path& folder) {
   return folder;
 }
 
+// Returns an empty string for anything but a folder other than /.
+std::string canonical_folder(const char* path) {
+  std::error_code missing;
+  const std::string folder = fs::canonical(path == nullptr ? "" : path, missing);
+  return folder != "/" && fs::is_directory(folder, missing) ? folder : "";
+}
+
+// A client of PostgreSQL or MySQL may reach an allowed port through that server's socket.
+std::vector<std::string> open_database_sockets() {
+  std::vector<std::string> sockets;
+  std::ifstream table("/proc/net/unix");
+  for (std::string line; std::getline(table, line);) {
+    const std::size_t start = line.find(" /");
+    const std::string name = line.substr(line.rfind('/') + 1);
+    if (start != line.npos && (name.starts_with(".s.PGSQL.") || name.starts_with("mysql")))
+      sockets.push_back(line.substr(start + 1));
+  }
+  return sockets;
+}
+
 }  // namespace
 
 Project::Project(const TrialOptions& options)
-    : working_folder(fs::current_path()), root(work_tree_around(working_folder)) {
+    : working_folder(fs::current_path()),
+      root(work_tree_around(working_folder)),
+      home(canonical_folder(std::getenv("HOME"))),
+      surroundings(options.private_folders) {
   if (!options.setting("unprotected").empty()) return;
   std::vector<std::string> given;
   boost::split(given, options.setting("view"), boost::is_any_of(","));
@@ -27,23 +51,32 @@ Project::Project(const TrialOptions& options)
   for (const std::string& each : given) {
     std::error_code missing;
     const std::string path = fs::canonical(each, missing);
-    if (missing || path == "/" || !(fs::is_directory(path) || is_within(path, root))) {
-      error = "--view takes existing folders other than /, but got " + each;
+    if (missing || path == "/") {
+      error = "--view takes existing files and folders other than /, but got " + each;
       return;
     }
-    added.push_back(path);
+    for (const char* const ending : {"", "-journal", "-wal", "-shm"}) {  // a SQLite database has these parts
+      if (entry_status(path + ending)) added.push_back(path + ending);
+    }
   }
   std::set<std::string> all(added.begin(), added.end());  // a folder precedes its contents
   if (root != "/") all.insert(root);
   for (const std::string& each : all) {
     if (!is_within_any(each, folders)) folders.push_back(each);
   }
+  if (!home.empty()) surroundings.insert(home);
+  // An attempt to write to any other temporary folder adds that to TrialOptions::private_folders.
+  for (const char* const each : {"/tmp", "/var/tmp", "/dev/shm", "/var/lib/php/sessions"}) {
+    if (const std::string folder = canonical_folder(each); is_sticky_folder(folder))
+      surroundings.insert(folder);
+  }
   boost::split(given, options.setting("stateless"), boost::is_any_of(", "));
+  given.append_range(open_database_sockets());
   given.insert(given.end(), options.allowed_hosts.begin(), options.allowed_hosts.end());
   for (const std::string& each : given) {
     std::error_code missing;
     const std::string path = fs::canonical(each, missing);
-    if (is_within_any(path, folders) && fs::is_socket(path, missing)) sockets.push_back(path);
+    if (fs::is_socket(path, missing)) sockets.insert(path);
   }
 }
 

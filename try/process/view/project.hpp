@@ -11,9 +11,12 @@ struct Project {
 
   std::string working_folder;
   std::string root;                  // the Git work tree around the working folder, or else that folder
-  std::vector<std::string> added;    // by --view
-  std::vector<std::string> folders;  // of the view; none lies in another, and none is /
-  std::vector<std::string> sockets;  // in those folders, which --allow-host or --stateless names
+  std::string home;                  // empty if there is no such folder, or if it is /
+  std::vector<std::string> added;    // the folders and files of --view
+  std::vector<std::string> folders;  // `root` and `added`; none lies in another, and none is /
+  // The home folder and the temporary folders, which an overlay makes private too.
+  std::set<std::string> surroundings;
+  std::set<std::string> sockets;  // of the servers that the trial may be allowed to reach
   std::string error;
 };
 

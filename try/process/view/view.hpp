@@ -1,12 +1,13 @@
-// A private view of the project. The consumer and its commands read the project's files in it, and no change
-// leaves it. Ackboard and its temporary servers stay outside.
+// A private view of the project, and of as much of its surroundings as the system allows. The consumer and
+// its commands read the real files in it, and no change leaves it. Ackboard and its temporary servers stay
+// outside.
 #pragma once
 
 #include <memory>
 
 #include "try/core/copy_paths.hpp"
 #include "try/process/processes.hpp"
-#include "try/process/view/project.hpp"
+#include "try/process/view/source_files.hpp"
 
 namespace ackboard::trial {
 
@@ -33,6 +34,10 @@ class View {
   // The part of a real path that the view only links, or an empty string.
   [[nodiscard]] virtual std::string linked_part(const std::string& /*real*/) const { return ""; }
 
+  // A folder around a real path that a new view could add to Project::surroundings, or an empty string.
+  [[nodiscard]] virtual std::string coverable_folder(const std::string& /*real*/) const { return ""; }
+  [[nodiscard]] virtual bool is_copy() const { return false; }
+
   // Call this between fork and exec. Returns false if the process cannot join the view's namespaces.
   [[nodiscard]] virtual bool join() const { return true; }
   [[nodiscard]] virtual bool has_user_namespace() const { return false; }
@@ -43,12 +48,15 @@ class View {
   const View* older_;
 };
 
-// Each takes an empty folder outside the project for its files.
-// An overlay at the project's own path. Returns nullptr if the system allows none there.
-std::unique_ptr<View> overlay_view(const Project& project, const std::string& folder);
+// Each keeps its files in the guard's folder, which must lie outside the project. Ackboard and the consumer
+// share that folder.
+// Overlays at the real paths, with as many `sources` frozen as is cheap. Returns nullptr if the system allows
+// none for the project.
+std::unique_ptr<View> overlay_view(const Project& project, const std::vector<SourceFile>& sources,
+                                   const ProcessGuard& guard);
 // A copy at another path. Throws ViewError, or a filesystem_error.
-std::unique_ptr<View> copy_view(const Project& project, const std::string& folder, const ProcessGuard& guard,
-                                const std::function<bool()>& interrupted);
+std::unique_ptr<View> copy_view(const Project& project, const std::set<std::string>& ignored,
+                                const ProcessGuard& guard, const std::function<bool()>& interrupted);
 
 struct ViewError : std::runtime_error {
   using std::runtime_error::runtime_error;
@@ -56,6 +64,9 @@ struct ViewError : std::runtime_error {
 
 // Where Ackboard reads the file that the consumer has at a path, which may be relative.
 std::string path_in_view(const std::string& path);
+// For a path of the consumer in the project or in a folder of --view, the part below that, from its first
+// slash. Returns nothing for any other path.
+std::optional<std::string> part_below_project(const std::string& path);
 // A real path, which is relative if it lies below the working directory.
 std::string path_for_user(const std::string& absolute);
 

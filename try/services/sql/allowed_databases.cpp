@@ -71,8 +71,7 @@ DatabaseRule database_rule(const TrialOptions& options, const Caller& caller) {
       return {};
   }
   std::set<std::string> named{"", boost::to_lower_copy(own.name)};
-  for (const VariableList* const texts : {&options.environment, &caller.given})
-    add_named_databases(*texts, own, named);
+  add_named_databases(caller.given, own, named);
   return [=, title = caller.title()](const std::string& name) -> std::expected<void, std::string> {
     if (is_test_database(name) || named.contains(boost::to_lower_copy(name))) return {};
     return std::unexpected(

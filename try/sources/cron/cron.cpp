@@ -36,12 +36,12 @@ CronSource::CronSource(const SourceContext& context)
   traits.further.runs_again = traits.further.batches = traits.further.adds_work = true;
   if (const std::string error = period_option(options).error; !error.empty()) loop.refuse(error);
   traits.further.has_period = period_ > Millis(0);
-  if (!traits.further.has_period)
-    traits.immediate_rerun =
-        "Ackboard started the run after a fault at once. If your scheduler waits for the next period, add "
-        "that, as in --every 1d.";
-  if (!traits.further.has_period)
+  if (!traits.further.has_period) {
+    traits.immediate_rerun = "Add the job's period, as in --every 1d, so that the trial can leave out a run.";
+    traits.assumptions["rerun at once"] = {"your scheduler repeats a failed or missed run at once",
+                                           traits.immediate_rerun};
     traits.gaps.emplace("a missed run, and keys that contain the date (add --every)");
+  }
   if (options.setting("setup").empty())
     loop.refuse("--cron needs --setup, with SQL or a command that makes payment {id} due");
   for (const std::string option : {"payload", "event", "older", "headers", "worker", "ready", "start"}) {
@@ -114,7 +114,7 @@ const SourceKind Cron::kKind{
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "finished",
-    .not_tested = "a run that outlasts its lock, runs on two machines, and two due payments of one customer",
+    .not_tested = "runs on two machines, and two due payments of one customer",
     .advice_on_loss =
         "Mark work as done only after it has succeeded, or in the same transaction. Let each claim expire.",
     .advice_on_error = "Leave the work due after an error, so that the next run takes it.",

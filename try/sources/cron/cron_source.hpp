@@ -37,6 +37,12 @@ class CronSource : public Source, private SourceContext {
   Task<Execution> execute(Run& run);
   Task<StoreDifference> changes_since(Snapshot& last);
 
+  // overlaps.cpp
+  Task<bool> add_execution(Run& run, Job& job);
+  Task<bool> has_locked_out_others(const Run& run, const Job& job);
+  std::vector<Millis> pauses_to_try();
+  Task<> outlast_lock(Run& run, Job& job, bool waits_for_lock);
+
   // first_runs.cpp
   [[nodiscard]] bool may_meet_old_work(const Run& run) const;
   Task<bool> until_old_work_ends(Run& run);
@@ -67,6 +73,7 @@ class CronSource : public Source, private SourceContext {
   OtherWork other_work_;
   bool has_met_others_ = false;  // the last execution also did such work
   Millis longest_setup_{0};
+  Millis takeover_{0};  // the longest time after a crash until another execution did the work
   std::vector<Job*> due_;
   std::size_t given_up_ = 0;  // the unfinished work of this run for which the wait has ended
   bool is_slow_ = false;      // the last execution did not end by itself

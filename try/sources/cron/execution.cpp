@@ -45,19 +45,6 @@ Task<Execution> CronSource::execute(Run& run) {
   co_return execution;
 }
 
-// An execution that finds the lock must not release it, which only one more execution shows.
-Task<> CronSource::redeliver(Job& job, ConsumerPointer /*paused*/) {
-  Run& run = recorder.run_of(job);
-  const std::uint32_t current = run.last_delivered;
-  for (int left = 2; left > 0 && loop.is_ok(); --left) {
-    co_await report(MomentKind::delivered, job, "");
-    const Execution other = co_await executor_->overlap(run, job);
-    if (!other.has_ended) break;
-    co_await report(MomentKind::acknowledged, job, " with " + other.exit);
-  }
-  run.last_delivered = current;
-}
-
 void CronSource::note_step(const Job& job) {
   Run& run = recorder.run_of(job);
   // So many steps are probably for old rows, and recording them would only slow the execution.

@@ -31,6 +31,8 @@ class Executor : protected SourceContext {
   virtual Task<Execution> finish(Run& run, bool has_ended) = 0;
   // Adds an execution while the first one is paused. Returns when that has ended or is blocked.
   virtual Task<Execution> overlap(Run& run, Job& job) = 0;
+  // Lets this much time pass while the first execution stays paused.
+  virtual Task<> prolong_pause(Run& run, Millis time) = 0;
   // Lets the next execution come this much later.
   virtual Task<> delay_next(Run& run, Millis time) = 0;
   // Lets the next execution come in the next period, or leaves out the one of this period.

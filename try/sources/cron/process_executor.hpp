@@ -15,6 +15,7 @@ class ProcessExecutor : public Executor {
   Task<Execution> finish(Run& run, bool has_ended) override;
   Task<Execution> overlap(Run& run, Job& job) override;
   Task<> delay_next(Run& run, Millis time) override { co_await waiter.idle_for(run, time); }
+  Task<> prolong_pause(Run& run, Millis time) override { return waiter.skipper.pass_while_frozen(run, time); }
   Task<> skip_period(Run& run) override;
 
  private:

@@ -57,6 +57,7 @@ Task<> CronSource::execute_until_done(Run& run) {
     const std::size_t earlier_hits = run.hits;
     co_await execute_past_faults(run);
     if (wait.skips() && !is_unfinished()) first_pause_ = waited;
+    if (run.makes(Move::kill) && !is_unfinished()) takeover_ = std::max(takeover_, waited);
     if (run.hits == earlier_hits) continue;
     // The fault may have left a new lock, so the horizon counts from here.
     waited = keeps_period() ? period_ : Millis(0);

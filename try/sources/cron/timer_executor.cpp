@@ -157,6 +157,13 @@ Task<Execution> TimerExecutor::overlap(Run& run, Job& job) {
   co_return Execution();
 }
 
+// The second instance keeps ticking meanwhile.
+Task<> TimerExecutor::prolong_pause(Run& run, Millis time) {
+  const Skipper::Hold release = waiter.skipper.release_paused_request();
+  const Condition has_ended = [this] { return !is_up() || !second_ || second_->is_dead; };
+  co_await pass_until(run, trial_now() + time, has_ended);
+}
+
 // The second instance ends after its tick, so that the later steps have a fixed order again.
 Task<Execution> TimerExecutor::finish(Run& run, bool has_ended) {
   if (!has_ended && loop.is_ok()) recorder.trace(run, "The run does not end, so Ackboard kills it.");

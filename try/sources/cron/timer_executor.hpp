@@ -20,6 +20,7 @@ class TimerExecutor : public Executor {
   Task<bool> until_end(Run& run) override;
   Task<Execution> finish(Run& run, bool has_ended) override;
   Task<Execution> overlap(Run& run, Job& job) override;
+  Task<> prolong_pause(Run& run, Millis time) override;
   Task<> delay_next(Run& run, Millis time) override;
   Task<> skip_period(Run& run) override { return delay_next(run, period_); }
   Task<> miss_period(Run& run) override;

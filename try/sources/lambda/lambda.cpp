@@ -50,7 +50,7 @@ class LambdaSource : public Source, private SourceContext {
     traits.further.sends_second_event = !events_.second.empty();
     traits.further.sends_siblings = !events_.siblings.empty();
     traits.further.sends_stripe_event = events_.is_built_in;
-    add_sender_notes(options, traits.notes);
+    assume_redelivery(options, traits.assumptions);
     traits.further.batches = traits.further.repeats_in_batch = api_.function.batch_size > 1;
     if (const auto checked = check_trigger_options(options); !checked) loop.refuse(checked.error());
     if (!api_.function.error.empty()) loop.refuse(api_.function.error);
@@ -299,7 +299,12 @@ class LambdaSource : public Source, private SourceContext {
           is_batch || fills_batch(run) ? std::min<std::size_t>(batch.size(), api_.function.batch_size) : 1);
       const std::size_t hits = run.hits;
       if (is_of_other_type(first.form)) recorder.trace(run, type_sentence(first.body));
+      const Elapsed start = loop.now();
       co_await api_.invoke(environment, batch);
+      // The first run also pauses the function for the commands that count its effects.
+      if (run.index < history.fault_free_runs && first.job->number > 1 &&
+          (!run.is_baseline() || supervisor.commands().empty()))
+        check_response_time(options, history, *first.job, loop.since(start));
       if (is_of_other_type(first.form)) first.is_deleted = first.job->is_settled = true;
       while (run.is_duplicating || api_.is_busy(spare_)) co_await loop.changed(Timeouts::kFastPoll);
       if (api_.trigger.retrier == Retrier::lambda && !first.is_deleted && !run.is_baseline())

@@ -1,6 +1,7 @@
 #include "try/sources/webhook/endpoint.hpp"
 
 #include "try/process/process_state.hpp"
+#include "try/sources/webhook/senders.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -109,9 +110,11 @@ bool Endpoint::has_acted(const Exchange& exchange) const {
 
 Task<> Endpoint::limit_time(ExchangePointer exchange) {
   Consumer& consumer = *exchange->connection->consumer;
+  // Without a fault, a late response is awaited, so that check_response_time() can say how late it was.
+  const Millis timeout =
+      consumer.run->index < history.fault_free_runs ? Timeouts::kResponse : response_timeout(options);
   // What looks like the first step of a restarted process may be its recovery.
-  const Millis limit =
-      Timeouts::kResponse + (consumer.start.is_confirmed ? Millis(0) : 2 * slowest_first_response_);
+  const Millis limit = timeout + (consumer.start.is_confirmed ? Millis(0) : 2 * slowest_first_response_);
   while (!exchange->is_over && !has_acted(*exchange)) {
     exchange->acted_at = loop.now();
     if (supervisor.is_overdue(consumer) && loop.since(exchange->sent_at) > Timeouts::kSlowPoll)
@@ -127,8 +130,10 @@ Task<> Endpoint::limit_time(ExchangePointer exchange) {
       return each->start.is_loading && !each->start.is_overdue && !each->is_dead;
     };
     const bool is_paused = consumer.run->is_duplicating || consumer.run->is_stalled;
+    // A race may pause the request for up to Timeouts::kHold, and is not meant as a timeout.
+    const bool is_held = timeout < Timeouts::kHold && !consumer.run->makes(Move::delay);
     if (was_probing || supervisor.is_probing ||
-        (is_paused && std::ranges::any_of(supervisor.all(), is_loading)))
+        (is_paused && (is_held || std::ranges::any_of(supervisor.all(), is_loading))))
       exchange->acted_at = loop.now();
   }
   if (!exchange->is_over) exchange->connection->close();
@@ -181,7 +186,10 @@ Task<std::optional<HttpAnswer>> Endpoint::post(const RequestMaker& request, Job&
     const HttpRequest message = request();
     const auto exchange = std::make_shared<Exchange>(
         Exchange{connection, message.body.size(), loop.now(), recorder.mentions(), run.hits});
+    const bool is_warm = consumer.start.is_confirmed;
     std::optional<HttpAnswer> response = co_await post_once(message, exchange);
+    if (response && is_warm && run.index < history.fault_free_runs)
+      check_response_time(options, history, job, loop.since(exchange->acted_at));
     const bool is_unready =
         !has_acted(*exchange) && (response ? says_unavailable(*response) : supervisor.is_overdue(consumer));
     if (!is_unready && !consumer.is_dead) end_start(*exchange);

@@ -5,6 +5,7 @@
 #include <expected>
 #include <format>
 
+#include "try/core/judge/recovery.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/sources/message/body.hpp"
 
@@ -125,13 +126,13 @@ constexpr std::array kNamedSenders{
  "X-GitHub-Hook-ID": "1", "X-GitHub-Hook-Installation-Target-ID": "1",
  "X-GitHub-Hook-Installation-Target-Type": "repository",
  "X-Hub-Signature": "sha1={sha1_hex}", "X-Hub-Signature-256": "sha256={sha256_hex}"})",
-                kGitHubEvents, kGitHubVariables},
+                kGitHubEvents, kGitHubVariables, "GitHub", Millis(10'000)},
     NamedSender{"shopify", "orders/paid", R"({"User-Agent": "Shopify-Captain-Hook",
  "Content-Type": "application/json", "X-Shopify-Topic": "{event}", "X-Shopify-Hmac-Sha256": "{sha256_base64}",
  "X-Shopify-Shop-Domain": "ackboard.myshopify.com", "X-Shopify-API-Version": "2026-01",
  "X-Shopify-Webhook-Id": "{message_uuid}", "X-Shopify-Event-Id": "{message_uuid}",
  "X-Shopify-Triggered-At": "{created_at}"})",
-                kShopifyEvents, kShopifyVariables}};
+                kShopifyEvents, kShopifyVariables, "Shopify", Millis(5'000)}};
 
 std::expected<void, std::string> check_sender_option(const NamedSender& sender, const TrialOptions& options) {
   const std::string flag = "--" + std::string(sender.option), name = options.setting(sender.option);
@@ -166,11 +167,26 @@ void add_secret_variables(const TrialOptions& options, std::map<std::string, std
   for (const char* const name : sender->secret_variables) variables[name] = options.setting("secret");
 }
 
-void add_sender_notes(const TrialOptions& options, std::set<std::string>& notes) {
-  if (!options.setting("github").empty() || boost::icontains(options.setting("headers"), "X-Hub-Signature"))
-    notes.insert(
-        "Ackboard redelivers each failed event, but GitHub does not. There, a crash or a 5xx loses the event "
-        "until you request a redelivery.");
+Millis response_timeout(const TrialOptions& options) {
+  const NamedSender* const sender = sender_of(options);
+  return sender != nullptr ? sender->timeout : Timeouts::kResponse;
+}
+
+void check_response_time(const TrialOptions& options, History& history, const Job& job, Millis time) {
+  const NamedSender* const sender = sender_of(options);
+  if (sender == nullptr || time <= sender->timeout) return;
+  history.traits.certain_losses.try_emplace(
+      "response", PlainDamage::Kind::lost, std::min(job.number, history.fault_free().job_count),
+      std::format("your endpoint needs {} to respond, and {} gives up after {}", recovery_text(time),
+                  sender->title, recovery_text(sender->timeout)));
+}
+
+void assume_redelivery(const TrialOptions& options, TrialAssumptions& assumptions) {
+  // Other senders, such as Meta's, copy GitHub's signature and do redeliver.
+  if (!options.setting("github").empty() || boost::icontains(options.setting("headers"), "X-GitHub-"))
+    assumptions["redelivery"] = {
+        "anything redelivers a failed event; GitHub does not, so a crash or a 5xx loses it",
+        "Run a script that lists the failed deliveries through GitHub's API, and requests each one again."};
 }
 
 std::expected<void, std::string> expand_sender(TrialOptions& options) {

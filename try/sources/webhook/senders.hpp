@@ -4,6 +4,7 @@
 #include <expected>
 #include <span>
 
+#include "try/core/history.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
@@ -19,6 +20,8 @@ struct NamedSender {
   std::string_view headers;  // in the form of --headers; {event} is the name up to a dot
   std::span<const SenderEvent> events;
   std::span<const char* const> secret_variables;
+  std::string_view title;
+  Millis timeout;  // for a response
 };
 
 // Returns nullptr if no option selects a sender.
@@ -27,8 +30,12 @@ const NamedSender* sender_of(const TrialOptions& options);
 std::string headers_of(const NamedSender& sender, const TrialOptions& options);
 // Sets the variables from which the sender's SDKs and samples read the secret.
 void add_secret_variables(const TrialOptions& options, std::map<std::string, std::string>& variables);
-// Adds a note if the sender's redeliveries differ from Ackboard's.
-void add_sender_notes(const TrialOptions& options, std::set<std::string>& notes);
+// How long the sender waits for a response. Stripe publishes no such time.
+Millis response_timeout(const TrialOptions& options);
+// For the response of a warm process in a run without faults. Records a loss if the sender has given up.
+void check_response_time(const TrialOptions& options, History& history, const Job& job, Millis time);
+// Adds a question if the sender, unlike Ackboard, never redelivers.
+void assume_redelivery(const TrialOptions& options, TrialAssumptions& assumptions);
 // Supplies the sender's default for --payload or --id.
 std::expected<void, std::string> expand_sender(TrialOptions& options);
 

@@ -55,7 +55,7 @@ class WebhookSender : public Source, private SourceContext {
     traits.further.sends_stripe_event = events_.texts().is_built_in;
     traits.further.sends_older_event = !events_.texts().older.empty();
     traits.further.overtakes = traits.further.sends_rivals = true;
-    add_sender_notes(options, traits.notes);
+    assume_redelivery(options, traits.assumptions);
     fixed_port_ = static_cast<std::uint16_t>(url.port.value_or(0));
     // An endpoint that keeps its state on a server can run twice, and does so during a deployment.
     const bool may_run_twice =
@@ -402,7 +402,7 @@ class WebhookSender : public Source, private SourceContext {
         ready_at = std::max(ready_at, consumer->start.ended_at);
       }
       if (connection || consumer->is_dead) end += ready_at - before;  // a start is no part of a delivery
-      if (loop.since(ready_at) >= Timeouts::kResponse && hangs_in_burst(run, job, *consumer)) break;
+      if (loop.since(ready_at) >= response_timeout(options) && hangs_in_burst(run, job, *consumer)) break;
       if (!consumer->start.is_overdue || consumer->start.is_confirmed || consumer->is_dead) continue;
       // Rejections that may come from a lease are judged as such.
       const bool has_rejected = consumer->last_job != nullptr && !job.is_out && !consumer->start.is_loading;

@@ -15,7 +15,13 @@ async function main() {
   await admin.disconnect();
   await consumer.connect();
   await consumer.subscribe({topic: 'payments'});
-  const handle = ({message}) => charge(JSON.parse(message.value).order_id);
+  const handle = async ({message}) => {
+    try {
+      await charge(JSON.parse(message.value).order_id);
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+    }
+  };
   await consumer.run({eachMessage: process.argv[2] === 'unawaited' ? async each => void handle(each) : handle});
 }
 

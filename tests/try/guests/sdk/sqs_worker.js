@@ -76,7 +76,8 @@ async function main() {
   for (;;) {
     const receive = new sqs.ReceiveMessageCommand({ QueueUrl, MaxNumberOfMessages: 10, WaitTimeSeconds: design === "batches" ? 0 : 20 });
     const { Messages = [] } = await client.send(receive).catch(() => ({}));
-    await Promise.all(Messages.map((message) => designs[design](JSON.parse(message.Body).order_id, message).catch(console.error)));
+    const handle = async (message) => designs[design](JSON.parse(message.Body).order_id, message);
+    await Promise.all(Messages.map((message) => handle(message).catch(console.error)));
   }
 }
 
