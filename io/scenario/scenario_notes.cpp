@@ -245,10 +245,16 @@ void NoteCollector::add(const Variant& variant) {
 }
 
 void NoteCollector::add_unhandled_topics(const Board& board, const Part& broker, const Member& stated) {
+  std::vector<std::string_view> handled, unhandled;
+  for (const RouteId id : broker.routes) {
+    const Route& route = board.routes[index(id)];
+    (route.takers.empty() ? unhandled : handled).emplace_back(route.topic);
+  }
   std::vector<std::string> dropped;
-  for (const RouteId route : broker.routes) {
-    if (board.routes[index(route)].takers.empty())
-      dropped.push_back('`' + board.routes[index(route)].topic + '`');
+  for (const std::string_view topic : unhandled) {
+    const std::string nearest = nearest_name(topic, handled);
+    dropped.push_back('`' + std::string(topic) +
+                      (nearest.empty() ? "`" : "` (did you mean `" + nearest + "`?)"));
   }
   if (!dropped.empty())
     add_value(stated.value, "board." + stated.name,

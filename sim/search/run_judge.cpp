@@ -9,21 +9,37 @@
 namespace ackboard {
 namespace {
 
-// Whether the fault silences a link over which both a handler and its retry handler call. The default pause
-// grows with the timers, so no chain of retry topics could outlast it.
-bool silences_retry_handler(const Board& board, const Injection& fault) {
-  if (!is_moment_of(fault.point, Signal::disconnect) || !fault.point.after) return false;
+// If the fault silences a link over which a handler calls, returns the retry handlers that call over it too.
+SubscriberSet silenced_retry_handlers(const Board& board, const Injection& fault) {
+  if (!is_moment_of(fault.point, Signal::disconnect) || !fault.point.after) return {};
   const LinkId link{fault.point.place};
-  bool has_usual = false, has_retry = false;
+  SubscriberSet usual, retries;
   for (const BoardHandler& handler : board.handlers_of(board.parts[index(board.links[index(link)].client)])) {
     const Subscriber& subscriber = board.subscriber_of(handler);
     const auto calls = [link](const BoardStep& step) {
       return step.role == StepRole::calls && step.link == link;
     };
     if (!subscriber.is_scheduled && std::ranges::any_of(handler.handler(), calls))
-      (subscriber.is_for_recovery ? has_retry : has_usual) = true;
+      (subscriber.is_for_recovery ? retries : usual).set(index(handler.subscriber));
   }
-  return has_usual && has_retry;
+  return usual.any() ? retries : SubscriberSet{};
+}
+
+// Whether the last handler of a silenced chain of retry topics has left its message in the dead-letter queue.
+// The default pause grows with the timers, so no such chain could outlast it.
+bool exhausts_retry_topics(const Board& board, const State& state, const Injection& fault) {
+  const SubscriberSet retries = silenced_retry_handlers(board, fault);
+  for (std::size_t at = state.messages.first(); retries.any() && at < state.messages.size(); ++at) {
+    const MessageRow& message = state.messages[at];
+    if (message.state != MessageState::dead_lettered) continue;
+    for (const Route::Taker& taker : board.routes[index(message.route)].takers) {
+      const std::size_t own = index(taker.subscriber);
+      if (taker.queue == message.queue && retries[own] &&
+          (board.subscribers[own].feeds & retries).reset(own).none())
+        return true;
+    }
+  }
+  return false;
 }
 
 }  // namespace
@@ -127,7 +143,7 @@ std::optional<MissedGoals> RunJudge::judge_rest(std::span<const Injection> fault
   const bool may_be_dead_lettered = options_.excuses_pauses && tally.counters.dead_lettered > 0 &&
                                     tally.lost_writes == 0 && tally.half_done == 0 &&
                                     std::ranges::any_of(faults, [this](const Injection& fault) {
-                                      return silences_retry_handler(board_, fault);
+                                      return exhausts_retry_topics(board_, simulation_.state(), fault);
                                     });
   for (std::size_t at = 0; at < goals_.size(); ++at) {
     const ToldBy told_by = goals_[at].measure->told_by;

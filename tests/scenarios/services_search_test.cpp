@@ -109,6 +109,23 @@ TEST_CASE("a case that debits nothing does not hide a race for the last debit") 
         "below_minimum");
 }
 
+TEST_CASE("the first handler's dead letter does not excuse a retry handler that drops its message") {
+  const Answer search = search_text(patched(text_of_file("scenarios/designs/retry-topic.json"),
+                                            R"({"variants": null, "board": {"billing": {"handlers": {
+    "retry": ["ack", {"step": "call", "key": "business_id"}]}}}})"));
+  CHECK(search.status == 1);
+  CHECK(nlohmann::json::parse(search.out).at("variants").at(0).at("breaks").at(0).at("measure") == "applied");
+}
+
+TEST_CASE("the note on a topic without a handler names the nearest topic that has one") {
+  const Answer check =
+      ackboard_says({"check", "-"}, patched(kTwoEvents, R"({"board": {"shipping": {"handlers": {
+    "paid": [{"step": "status", "from": "new", "becomes": "paid"}, {"step": "publish", "topic": "pakced"}, "ack"]}}},
+    "links": [{"from": ["web", "packers", "shipping"], "to": "bus", "protocol": "amqp"},
+              {"from": "bus", "to": "shipping", "protocol": "amqp"}]})"));
+  CHECK((check.out + check.error).contains("`pakced` (did you mean `packed`?)"));
+}
+
 TEST_CASE("a stated pause that outlasts a chain of retry topics is a counterexample") {
   const auto status_with = [](const std::string& pause) {
     return search_text(patched(text_of_file("scenarios/designs/retry-topic.json"),

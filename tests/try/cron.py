@@ -73,7 +73,8 @@ class Runs(Trials):
     def test_the_program_can_create_the_tables_for_the_setup(self):
         self.new_folder()
         job = f"test -s shop.db || sqlite3 shop.db '{SCHEMA}'; {sys.executable} -S {GUESTS}/billing_run.py claims"
-        self.run_try(0, "--cron", "--jobs", "1", "--setup", f'sqlite3 shop.db "{DUE}"', *AT_ONCE, *CRASH, "--", "sh", "-c", job)
+        self.run_try(0, "--cron", "--jobs", "1", "--setup", f'sqlite3 shop.db "{DUE}"', *AT_ONCE, *CRASH,
+                     "--", "sh", "-c", job)
         self.assertIn("--setup", self.run_try(2, "--cron", "--setup", "false {id}", "--", "sh", "-c", job))
 
     def test_only_time_tells_a_sleeping_run_from_a_timer(self):

@@ -8,7 +8,7 @@
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/this_build.hpp"
 #include "tests/try/programs.hpp"
-#include "tests/try/shared_file.hpp"
+#include "tests/try/shared_folder.hpp"
 #include "try/core/history.hpp"
 #include "try/model/design.hpp"
 #include "try/sources/rabbitmq/own_broker.hpp"
@@ -407,8 +407,8 @@ TEST_CASE("what does not work without a fault is no verdict", "[real]") {
 }
 
 TEST_CASE("no process is left behind when Ackboard itself is killed", "[real][quick]") {
-  const TemporaryFolder folder;
-  const std::string mark = shared_file(folder, "mark");
+  const SharedFolder folder;
+  const std::string mark = folder.file("mark");
   // The consumer has a child of its own. Both hold a lock on the file for as long as they live.
   const std::string consumer = "exec 9>" + mark + "; flock 9; sleep 600 & echo >&9; wait";
   const std::string trial =
@@ -419,8 +419,8 @@ TEST_CASE("no process is left behind when Ackboard itself is killed", "[real][qu
 }
 
 TEST_CASE("a shim is passed once, and what it stands for is started directly from then on", "[real]") {
-  const TemporaryFolder folder;
-  const std::string shim = folder.file("shims/python9"), starts = shared_file(folder, "starts");
+  const SharedFolder folder;
+  const std::string shim = folder.file("shims/python9"), starts = folder.file("starts");
   std::filesystem::create_directory(folder.file("shims"));
   std::ofstream(shim) << "#!/bin/sh\necho >> " + starts + "\nBEHIND=1 exec $(command -v python3) \"$@\"\n";
   std::filesystem::permissions(shim, std::filesystem::perms::owner_all);

@@ -115,7 +115,8 @@ serve(add)""")
 class Timeouts(Endpoints):
     def test_shopify_waits_five_seconds(self):
         self.write_endpoint('serve_events(lambda event: (store(event["id"]), time.sleep(6)))')
-        self.assertIn("Shopify gives up after 5 s", self.trial(1, "--shopify", "orders/paid", "--jobs", "2", *REDELIVERY))
+        output = self.trial(1, "--shopify", "orders/paid", "--jobs", "2", *REDELIVERY)
+        self.assertIn("Shopify gives up after 5 s", output)
 
 
 if __name__ == "__main__":

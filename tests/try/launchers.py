@@ -21,7 +21,8 @@ class Launchers(Workspace):
         cls.tools.chmod(0o755)
         subprocess.run([sys.executable, "-m", "venv", cls.tools], check=True)
         subprocess.run([cls.tools / "bin/pip", "install", "--quiet", "poetry", "uv"], check=True)
-        subprocess.run(["npm", "install", "--global", "--prefix", cls.tools, "--allow-scripts=pnpm", "pnpm"], check=True)
+        subprocess.run(["npm", "install", "--global", "--prefix", cls.tools, "--allow-scripts=pnpm", "pnpm"],
+                       check=True)
 
     def setUp(self):
         super().setUp()

@@ -65,7 +65,7 @@ class Home(Surroundings):
                 with contextlib.closing(sqlite3.connect(path)) as database:
                     database.execute("create table orders (id)")
                 before = path.read_bytes()
-                code = f"with sqlite3.connect(Path.home() / '{name}') as db: db.execute('insert into orders values (1)')"
+                code = f"with sqlite3.connect(Path.home() / '{name}') as d: d.execute('insert into orders values (1)')"
                 output = self.probe(PROBED if HAS_OVERLAY else 2, code)
                 if not HAS_OVERLAY:
                     self.probe(PROBED, code, *printed_view(output))
@@ -165,7 +165,8 @@ class Signals(Surroundings):
         self.addCleanup(server.kill)
         self.probe(PROBED, f"os.kill({server.pid}, 0)")
         for send in (f"os.kill({server.pid}, 15)", f"os.killpg({server.pid}, 9)",
-                     f"import ctypes; c = ctypes.CDLL(None); c.pidfd_send_signal(c.pidfd_open({server.pid}, 0), 15, 0, 0)"):
+                     "import ctypes; c = ctypes.CDLL(None); "
+                     f"c.pidfd_send_signal(c.pidfd_open({server.pid}, 0), 15, 0, 0)"):
             self.assertIn(f"denied your consumer's signal to process {server.pid} (sleep)", self.probe(2, send))
         self.assertIn("--migrate command's signal", self.probe(2, "", "--migrate", f"kill {server.pid}"))
         self.assertIsNone(server.poll())

@@ -5,7 +5,7 @@
 
 #include "tests/support/temporary_folder.hpp"
 #include "tests/try/sdk.hpp"
-#include "tests/try/shared_file.hpp"
+#include "tests/try/shared_folder.hpp"
 #include "try/sources/webhook/signature.hpp"
 
 using namespace ackboard::trial;
@@ -140,10 +140,11 @@ TEST_CASE("a wrong option of the provider or the sender is refused before the co
 }
 
 TEST_CASE("a live key stops the trial before the consumer starts") {
-  const TemporaryFolder folder, project;
+  const SharedFolder folder;
+  const TemporaryFolder project;
   const std::string key = std::string("sk_live") + "_MadeUp";
   TrialOptions options = killed_after_charge({"touch", ""});
-  options.command.back() = shared_file(folder, "started");
+  options.command.back() = folder.file("started");
   const auto is_refused = [&](const std::string& place) {
     const std::string error = result_of(options);
     return mentions(error, place + " contains a live API key") && error.find(key) == error.npos &&

@@ -73,7 +73,7 @@ constexpr std::array kSignalCalls{SignalCall{SYS_kill, 1},
 pid_t process_of_descriptor(const SystemCall& call) {
   constexpr std::string_view kFolder = "/proc/";
   if (const std::string path = call.path(); path.starts_with(kFolder))
-    return std::atoi(&path[kFolder.size()]);
+    return static_cast<pid_t>(std::strtol(&path[kFolder.size()], nullptr, 10));
   std::ifstream info("/proc/" + std::to_string(call.thread) + "/fdinfo/" + std::to_string(call.descriptor));
   pid_t process = 0;
   for (std::string word; info >> word && word != "Pid:";) {

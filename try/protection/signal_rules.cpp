@@ -30,8 +30,8 @@ bool has_own_process_ids(pid_t thread) {
 pid_t member_of(pid_t group) {
   if (getpgid(group) == group) return group;
   for (const std::string& name : names_in("/proc")) {
-    if (const pid_t process = std::atoi(name.c_str()); process > 0 && getpgid(process) == group)
-      return process;
+    const auto process = static_cast<pid_t>(std::strtol(name.c_str(), nullptr, 10));
+    if (process > 0 && getpgid(process) == group) return process;
   }
   return 0;
 }
