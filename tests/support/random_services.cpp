@@ -76,6 +76,8 @@ class ServiceRoller {
     if (const std::uint64_t last = count_ - 1;
         handlers_[last].style == HandlerStyle::inbox && dice_.one_in(3))
       add_publish(last, has_requests_ ? last : dice_.below(count_));
+    // No handler takes this one.
+    if (count_ == 4) handlers_.back().publishes.push_back({{"step", "publish"}, {"topic", "audit"}});
     for (std::uint64_t at = 0; at < count_; ++at) add_handler(at);
     add_producers();
     for (std::uint64_t left = dice_.below(4); left > 0; --left) scenario_["faults"].push_back(some_fault());

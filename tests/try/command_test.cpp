@@ -184,7 +184,8 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
                                                 "Delivery 2: /v1/charges, amount 999, no idempotency key"})},
             {"places", nlohmann::json::array({place_with("repeated"), place_with("fault")})},
             {"on_the_board", "holds"}});
-  CHECK(content(report + ".xml").find("tests=\"19\" failures=\"10\" errors=\"0\"") != std::string::npos);
+  // The error is the question about the event type, which this endpoint ignores.
+  CHECK(content(report + ".xml").find("tests=\"20\" failures=\"10\" errors=\"1\"") != std::string::npos);
   CHECK(content(report + ".md").find("killed after the provider charged payment 1") != std::string::npos);
   CHECK(
       content(report + ".csv").find("twice,kill after the charge of job 1,payment 1 charged twice,holds\n") !=

@@ -187,7 +187,7 @@ with psycopg2.connect(os.environ['ADDRESS']) as link: link.cursor().execute('tru
         others = ("--env", f"REPORTS={server}/{own}")
         self.assertIn(f"command's use of the database {own},",
                       self.probe(2, "", "--database", database, *others, "--migrate", 'psql "$REPORTS" -c ""'))
-        self.assertIn(f"consumer's use of the database {own},",
+        self.assertIn("denied your consumer's connection to",
                       self.probe(2, "import reset", "--database", database, *others, ADDRESS=f"{server}/{own}"))
         copy = f"pg_dump {server}/{own} | PGSSLMODE=require psql -v ON_ERROR_STOP=1"
         self.probe(PROBED, "import psycopg2; psycopg2.connect('').close()", "--database", database, "--migrate", copy)

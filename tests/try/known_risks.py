@@ -84,6 +84,11 @@ def write(payment):
 serve(write)""")
         self.trial(0, "--jobs", "1", *REDELIVERY)
 
+    def test_a_line_in_shared_memory_is_an_effect(self):
+        path = f"/dev/shm/to-ship-{os.getpid()}.csv"
+        self.write_endpoint(f'serve(lambda payment: print(payment.id, file=open("{path}", "a"), flush=True))')
+        self.trial(1, "--jobs", "1", *REDELIVERY)
+
     def test_a_project_below_a_cache_folder_has_effects(self):
         self.write_endpoint('serve(lambda payment: print(payment.id, file=open("to_ship.csv", "a"), flush=True))',
                             ".cache/uv/shop")

@@ -38,7 +38,7 @@ class Endpoints(Messages):
         self.check(PASS, KILL, "--payload", self.captured(PROTOBUF), "--id", ORDER, *endpoint("protobuf"))
 
     def test_github(self):
-        self.check((0, "GitHub does not"), KILL, "--github", "pull_request.opened", *endpoint("github"))
+        self.check((3, "GitHub does not"), KILL, "--github", "pull_request.opened", *endpoint("github"))
         event = {"action": "opened", "number": 1, "pull_request": {"id": 279147437, "number": 1},
                  "repository": {"id": 1}}
         self.check(TWICE, KILL, "--github", "pull_request", "--payload", self.captured(event),

@@ -7,6 +7,7 @@
 
 #include "tests/support/temporary_folder.hpp"
 #include "tests/try/programs.hpp"
+#include "tests/try/shared_folder.hpp"
 #include "tests/try/shared_servers.hpp"
 #include "try/process/processes.hpp"
 #include "try/sources/rabbitmq/own_broker.hpp"
@@ -330,7 +331,7 @@ TEST_CASE("a port that another trial has given away is not given again") {
 
 TEST_CASE("what a guest leaves behind ends with the trial", "[people][rabbitmq][real]") {
   NEEDS_RABBITMQ();
-  const TemporaryFolder folder;
+  const SharedFolder folder;
   TrialOptions options;
   options.settings["queue"] = "payments";
   options.command = {python_with_pika(), guest_program("worker.py"), "parent"};

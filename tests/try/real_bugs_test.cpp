@@ -63,6 +63,7 @@ TrialOptions endpoint(const std::string& design, const std::string& version, con
   TrialOptions options;
   options.command = {python_with_pika(), guest_program("real_bugs.py"), design, version};
   options.settings["webhook"] = "/webhook";
+  options.settings["contract"] = R"({"accept": {"one event type": ["assumed"]}})";
   options.jobs = 1;
   options.fault = fault.empty() ? "" : fault + " of job 1";
   return options;

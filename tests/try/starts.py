@@ -107,7 +107,8 @@ class FewerStarts(Trials):
         self.assertEqual(len(self.points_of("kill ")), 7)
 
     def test_a_quick_trial_kills_only_after_writes(self):
-        self.assertIn("PASS: in a quick trial", self.trial(0, "", "--quick"))
+        contract = '{"accept": {"one event type": ["assumed"]}}'
+        self.assertIn("PASS: in a quick trial", self.trial(0, "", "--quick", "--contract", contract))
         self.assertEqual(self.points_of("kill "), ["after the charge", "after the SQLite commit", "after the answer"])
         self.assertTrue(self.points_of("twin ") and self.points_of("race ") and self.points_of("decline "))
         self.trial(1, "no_key", "--quick", "--fail-fast")

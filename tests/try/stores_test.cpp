@@ -226,13 +226,15 @@ TEST_CASE_METHOD(Shop, "a proxied Redis shows a kill between two commands", "[re
     const std::string closed = "127.0.0.1:" + std::to_string(free_port());
     options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
     options.environment.emplace_back("REDIS_URL", "redis://" + closed);
+    options.allowed_hosts = {closed};
     CHECK(
         has(trial("redis_script").trouble, "It never connected to the proxy for redis. It tried " + closed));
   }
   SECTION("an endpoint that exits without its proxy is told so, with what it printed before its restart") {
     options.settings.erase("effects");
     options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
-    options.environment.emplace_back("REDIS_URL", "redis://127.0.0.1:" + std::to_string(free_port()));
+    options.allowed_hosts = {"127.0.0.1:" + std::to_string(free_port())};
+    options.environment.emplace_back("REDIS_URL", "redis://" + options.allowed_hosts.front());
     const TrialAnswer answer = trial("redis_or_exit");
     CHECK(answer.trouble.starts_with(
         "your consumer did not connect to redis through Ackboard's proxy. It tried"));
@@ -242,10 +244,12 @@ TEST_CASE_METHOD(Shop, "a proxied Redis shows a kill between two commands", "[re
   SECTION("a mark before a charge loses the charge, also without a proxy") {
     options.settings.erase("effects");
     options.environment.emplace_back("REDIS_URL", "redis://127.0.0.1:" + redis.port);
+    options.allowed_hosts = {"127.0.0.1:" + redis.port};
     CHECK(found("redis_then_charge", "kill before the charge of job 1") == "payment 1 never charged");
   }
   SECTION("without it, the result names the server") {
     options.environment.emplace_back("REDIS_URL", "redis://127.0.0.1:" + redis.port);
+    options.allowed_hosts = {"127.0.0.1:" + redis.port};
     options.settings["skip"] = "kill, cut at";
     const TrialAnswer answer = trial("redis_two_commands");
     CHECK(verdict_line(answer).starts_with("INCONCLUSIVE"));

@@ -31,7 +31,7 @@ std::string file_text(const std::string& path) {
 
 TEST_CASE("Stripe's Node SDK reads the mock's objects, states, pages and errors", "[real]") {
   NEEDS_NODE_PACKAGE("stripe");
-  const TemporaryFolder folder;
+  const SharedFolder folder;
   TrialOptions options = killed_after_charge(
       {"node", "stripe_endpoint.js", "probe"},
       {{"event", "checkout.session.completed"},

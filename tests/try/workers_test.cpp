@@ -6,6 +6,7 @@
 #include "tests/support/this_build.hpp"
 #include "tests/try/programs.hpp"
 #include "tests/try/sdk.hpp"
+#include "tests/try/shared_folder.hpp"
 #include "tests/try/shared_servers.hpp"
 #include "try/core/history.hpp"
 #include "try/model/design.hpp"
@@ -141,7 +142,8 @@ TEST_CASE_METHOD(Worker, "no job stays in the queue when Ackboard itself is kill
   NEEDS_RABBITMQ();
   use_broker();
   // It has the first job, and keeps it.
-  const std::string mark = notes.file("mark");
+  const SharedFolder shared;
+  const std::string mark = shared.file("mark");
   const std::string guest = python_with_pika() + " " + guest_program("worker.py") + " keeps_it";
   const std::string trial = "MARK=" + mark + " exec " + ackboard::kCommandPath +
                             " try --queue payments --broker " + options.settings["broker"] + " -- " + guest;

@@ -18,13 +18,14 @@ std::string folder_of_consumer() {
 
 bool holds_no_effect(const std::string& path) {
   const std::optional<std::string> rest = part_below_project(path);
-  return is_stateless(path) || rest.value_or(path).contains("/.cache/") || (!rest && is_within(path, "/dev"));
+  return is_stateless(path) || rest.value_or(path).contains("/.cache/") ||
+         (!rest && is_within(path, "/dev") && !is_within(path, "/dev/shm"));
 }
 
 // The project itself may lie in the temporary folder.
 bool is_temporary(const std::string& path) {
   return !part_below_project(path) &&
-         is_within_any(with_real_paths(path), {"/tmp", "/var/tmp", fs::temp_directory_path()});
+         is_within_any(with_real_paths(path), {"/tmp", "/var/tmp", "/dev/shm", fs::temp_directory_path()});
 }
 
 // As in wallets/*.json or wallets/*/balance. A number further up belongs to the place, and not to a customer.

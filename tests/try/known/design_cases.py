@@ -35,8 +35,8 @@ CASES = {
     "broken_csv:listed": Case(design("broken_csv", "--contract", '{"effects": {"lines:to_ship.csv": 1}}', *REPEAT),
                               FAIL),
     "broken_counter_file": Case(design("broken_counter_file", *REPEAT), QUESTION, says=("check files:total",)),
-    "correct_receipt_file": Case(design("correct_receipt_file", *REPEAT), PASS, never_says=("INCONCLUSIVE",),
-                                 says=(r"files:receipts/\*.txt", "shop.log")),
+    "correct_receipt_file": Case(design("correct_receipt_file", *REPEAT), PASS,
+                                 says=(r"files:receipts/\*.txt", r"bytes:receipts/\*.txt", "shop.log")),
     "broken_invoice_files": Case(design("broken_invoice_files", *REPEAT), NO_PASS, says=("files:invoices/",)),
     "broken_unseen_work": Case(design("broken_unseen_work", *REPEAT), QUESTION,
                                says=("look like bookkeeping", "to_ship.log")),
@@ -95,6 +95,7 @@ CASES = {
                                           "--", "python3", "ping_worker.py"), PASS, never_says=("INCONCLUSIVE",)),
     "daily_fees": Case(("--jobs", "1", "--cron", "--database", "temporary:mysql", "--migrate", INVOICES, "--setup",
                         "insert into invoices values (default, '{id}', 4900, 1, curdate() - interval 2 day)",
+                        "--contract", '{"accept": {"rerun at once": ["assumed"]}}',
                         "--fault", "kill after the commit of job 1", "--", "python3", "daily_fees.py"),
                        PASS, never_says=("INCONCLUSIVE",)),
 }

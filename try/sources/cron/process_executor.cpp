@@ -81,16 +81,17 @@ Task<bool> ProcessExecutor::until_all_exit(Run& run) {
                           ? supervisor.start_limit
                           : std::max(Timeouts::kLease, options.wait) + 2 * usual;
   Patience wait = waiter.patience(run);
+  Millis limit = most + kLongestSkippedExecution;
   for (Elapsed since = loop.now();
        run.is_duplicating || !std::ranges::all_of(supervisor.all(), &Consumer::is_dead);) {
     if (run.is_duplicating || run.is_stalled) since = loop.now();
-    if (!loop.is_ok() || run.is_stuck || loop.since(since) > most ||
-        wait.elapsed() > most + kLongestSkippedExecution)
-      co_return false;
+    // An overlap may pause the execution for longer than its lock lasts.
+    if (run.is_duplicating) limit = wait.elapsed() + most + kLongestSkippedExecution;
+    if (!loop.is_ok() || run.is_stuck || loop.since(since) > most || wait.elapsed() > limit) co_return false;
     if (loop.since(since) < usual) {
       co_await loop.changed();
     } else {
-      co_await wait.step(Timeouts::kFastPoll, most + kLongestSkippedExecution);
+      co_await wait.step(Timeouts::kFastPoll, limit);
     }
   }
   co_return true;
