@@ -86,7 +86,11 @@ serve(write)""")
 
     def test_a_line_in_shared_memory_is_an_effect(self):
         path = f"/dev/shm/to-ship-{os.getpid()}.csv"
-        self.write_endpoint(f'serve(lambda payment: print(payment.id, file=open("{path}", "a"), flush=True))')
+        self.write_endpoint(f"""
+def ship(payment):
+    store(payment.id)
+    print(payment.id, file=open("{path}", "a"), flush=True)
+serve(ship)""")
         self.trial(1, "--jobs", "1", *REDELIVERY)
 
     def test_a_project_below_a_cache_folder_has_effects(self):
