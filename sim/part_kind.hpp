@@ -53,8 +53,11 @@ struct PartKind {
   std::string_view simplification =
       {};  // how it differs from what people have, in one sentence; empty: it does not
   std::span<const ParamSpec> (*params)();
-  // Why a value that works here exists nowhere else; empty: it does. nullptr: all do.
-  Sentence (*lacks)(const Board&, std::size_t part, std::string_view param) = nullptr;
+  using ParamRemark = Sentence (*)(const Board&, std::size_t part, std::string_view param);
+  // Why the real part cannot have a stated value, and where it belongs. The result is empty if it can.
+  ParamRemark rejects = nullptr;
+  // What must hold outside the board for a stated value to work as it does here.
+  ParamRemark assumes = nullptr;
   std::any (*defaults)() = nullptr;
   const void* (*params_at)(const std::any&) = nullptr;  // the struct inside, for the loop
   // Appends a sentence for each thing that does not fit (sizes, links). `where` names the parameter at fault.

@@ -4,6 +4,7 @@
 
 #include "io/scenario/blind_spots.hpp"
 #include "io/scenario/open_values.hpp"
+#include "verdict/event_limit.hpp"
 #include "verdict/ignored_limits.hpp"
 #include "verdict/run_doubts.hpp"
 
@@ -75,7 +76,13 @@ std::vector<MeasureResult> harmed_effects_in(const Board& board, const RunReport
 
 JudgedRun judge_runs(const Variant& variant, std::uint64_t first_seed, std::uint64_t seeds,
                      const std::function<RunReport(std::uint64_t seed)>& run) {
-  JudgedRun judged{variant, run(first_seed), {}, seeds, {}, {}};
+  std::optional<std::string> cut_off;
+  const auto excused_run = [&](std::uint64_t seed) {
+    RunReport report = run(seed);
+    if (auto doubt = excuse_event_limit(variant, report); !cut_off) cut_off = std::move(doubt);
+    return report;
+  };
+  JudgedRun judged{variant, excused_run(first_seed), {}, seeds, {}, {}};
   for (std::size_t at = 0; seeds > 1 && at < judged.report.goals.size(); ++at) {
     judged.spreads.push_back({.worst_seed = first_seed});
     add_to(judged.spreads.back(), judged.report.goals[at]);
@@ -89,7 +96,7 @@ JudgedRun judge_runs(const Variant& variant, std::uint64_t first_seed, std::uint
   watch_limits(judged.report);
   judged.harmed_effects = harmed_effects_in(variant.board, judged.report);
   for (std::uint64_t more = 1; more < seeds && !judged.report.interrupted; ++more) {
-    const RunReport report = run(first_seed + more);
+    const RunReport report = excused_run(first_seed + more);
     judged.report.interrupted = report.interrupted;
     add_seed(judged, report, first_seed + more);
     watch_limits(report);
@@ -104,7 +111,7 @@ JudgedRun judge_runs(const Variant& variant, std::uint64_t first_seed, std::uint
     for (std::string& doubt : blind_spots_of(variant)) judged.doubts.push_back(std::move(doubt));
   }
   judged.doubts.insert(judged.doubts.end(), exceeded.begin(), exceeded.end());
-  for (const auto& doubt : {duplicates, doubt_about_replaced_faults(variant)}) {
+  for (const auto& doubt : {cut_off, duplicates, doubt_about_replaced_faults(variant)}) {
     if (doubt) judged.doubts.push_back(*doubt);
   }
   return judged;

@@ -156,6 +156,7 @@ ExitStatus check_files(const CheckArguments& arguments, Console& console) {
     ScenarioFile file = read_scenario_file(path, {}, console);
     const bool is_settings = !file.scenario && is_settings_file(file.text);
     if (is_settings || file.problems.empty()) file.problems = problems_of_settings(file.text, console);
+    if (file.scenario) file.problems.append_range(file.scenario->rejected);
     if (!file.problems.empty()) file.scenario.reset();
     if (!file.problems.empty()) status = ExitStatus::bad_input;
     if (file.scenario) note_blind_spots(*file.scenario);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <expected>
 #include <map>
+#include <set>
 
 #include "io/document/error_limit.hpp"
 #include "io/document/patch.hpp"
@@ -12,6 +13,7 @@
 #include "io/scenario/open_values.hpp"
 #include "io/scenario/preset_calls.hpp"
 #include "io/scenario/problem_origins.hpp"
+#include "io/scenario/rejected_settings.hpp"
 #include "io/scenario/scenario_notes.hpp"
 #include "io/scenario/search_settings.hpp"
 #include "io/scenario/standard_words.hpp"
@@ -74,6 +76,7 @@ class ScenarioReader {
                       {},
                       level.has_value(),
                       std::move(head.show)};
+    if (!scenario.is_level) reject_settings(scenario);
     scenario.notes = notes_.take();
     scenario.unswitched = joined(unswitched_, " ");
     for (Variant& variant : scenario.variants) {
@@ -87,6 +90,7 @@ class ScenarioReader {
     cut_to_error_limit(problems);
     keys.restore(problems);
     keys.restore(scenario.notes);
+    keys.restore(scenario.rejected);
     scenario.notes.insert(scenario.notes.begin(), keys.notes().begin(), keys.notes().end());
     for (Problem& problem : problems) restore_settings(problem);
     for (Problem& note : scenario.notes) restore_settings(note);
@@ -268,6 +272,20 @@ class ScenarioReader {
     has_recovery = has_recovery || (has_choice_of_outcomes && lacks_choice_of_outcomes);
     for (Variant& variant : variants) variant.file_has_recovery = has_recovery;
     return variants;
+  }
+
+  // A level may let its player try what no product offers.
+  void reject_settings(Scenario& scenario) {
+    std::set<std::pair<Place, std::string>> seen;
+    for (Variant& variant : scenario.variants) {
+      if (has_open_values(variant)) continue;
+      for (Problem& each : rejected_settings_of(variant)) {
+        variant.doubts.push_back(each.path + ' ' + each.message);
+        if (!seen.emplace(each.place, each.path).second) continue;
+        notes_.add(each);
+        scenario.rejected.push_back(std::move(each));
+      }
+    }
   }
 
   // Those of --set that are applied after a variant's patch.

@@ -88,7 +88,8 @@ struct Scenario {
   std::vector<Problem> notes;
   bool is_level = false;                   // the file has the member "level"
   std::vector<const MeasureKind*> show{};  // measures that tables are to have, besides those with a goal
-  std::string unswitched{};  // sentences that say why a switch that was asked for has not been applied
+  std::string unswitched{};         // sentences that say why a switch that was asked for has not been applied
+  std::vector<Problem> rejected{};  // those of the notes that rejected_settings_of() gives
 };
 
 // What the command line changes.

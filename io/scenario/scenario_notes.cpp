@@ -211,7 +211,7 @@ void NoteCollector::add(const Variant& variant) {
     for (std::size_t at = 0; at < board.parts.size() && at < parts->members.size(); ++at) {
       const Member& member = parts->members[at];
       const PartKind& kind = *board.parts[at].kind;
-      add_params(board, at, kind.params(), member.value, "board." + member.name, kind.lacks);
+      add_params(board, at, kind.params(), member.value, "board." + member.name, &kind);
       for (const BoardHandler& handler : board.handlers_of(board.parts[at])) {
         const Node* const steps = value_at(member.value, handler.stated->path());
         if (const std::string doubt = doubt_about_effects(board, handler); steps != nullptr && !doubt.empty())
@@ -262,16 +262,19 @@ void NoteCollector::add_unhandled_topics(const Board& board, const Part& broker,
 }
 
 void NoteCollector::add_params(const Board& board, std::size_t element, std::span<const ParamSpec> specs,
-                               const Node& object, const std::string& path, decltype(PartKind::lacks) lacks) {
+                               const Node& object, const std::string& path, const PartKind* kind) {
+  const auto remark = [&](PartKind::ParamRemark PartKind::*member, std::string_view name) {
+    return kind == nullptr || kind->*member == nullptr ? Sentence{} : (kind->*member)(board, element, name);
+  };
   for (const ParamSpec& spec : specs) {
     const Node* value = object.find(spec.name);
     if (value != nullptr && spec.type == ParamType::money && !ambiguity_of_price(value->text).empty()) {
       add_value(*value, path + '.' + std::string(spec.name), ambiguity_of_price(value->text));
       continue;
     }
-    if (value == nullptr || (spec.in_vain == nullptr && lacks == nullptr)) continue;
+    if (value == nullptr || !remark(&PartKind::rejects, spec.name).empty()) continue;  // that is no mere note
     Sentence why = spec.in_vain == nullptr ? Sentence{} : spec.in_vain(board, element);
-    if (why.empty() && lacks != nullptr) why = lacks(board, element, spec.name);
+    if (why.empty()) why = remark(&PartKind::assumes, spec.name);
     add_value(*value, path + '.' + std::string(spec.name), said(why));
   }
 }

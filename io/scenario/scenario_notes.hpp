@@ -38,7 +38,7 @@ class NoteCollector {
   // One value of a file. `why`: what makes it pointless here; empty if nothing does.
   void add_value(const Node& node, const std::string& path, std::string why);
   void add_params(const Board& board, std::size_t element, std::span<const ParamSpec> specs,
-                  const Node& object, const std::string& path, decltype(PartKind::lacks) lacks = nullptr);
+                  const Node& object, const std::string& path, const PartKind* kind = nullptr);
   void add_unhandled_topics(const Board& board, const Part& broker, const Member& stated);
   void add_goals(const Variant& variant);
 

@@ -133,6 +133,7 @@ const QueueKind& kind_of_queues(const BrokerParams& params);
 // What a scenario may say of it (broker_params.cpp). PartKind::params and lacks.
 std::span<const ParamSpec> broker_params();
 Sentence lacked_by_product(const Board& board, std::size_t part, std::string_view param);
+Sentence assumed_of_broker(const Board& board, std::size_t part, std::string_view param);
 
 // The hidden broker that sends the HTTP requests of a producer, as a webhook sender does.
 PartDraft request_sender_of(const PartDraft& producer);

@@ -619,31 +619,36 @@ std::span<const ParamSpec> broker_params() {
   return specs;
 }
 
-// Simulated all the same, for what is compared may be an idea.
+Sentence assumed_of_broker(const Board& board, std::size_t part, std::string_view param) {
+  const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
+  if (params.product && param == "session_timeout" && kind_of_queues(params).has_positions &&
+      params.session_timeout < 6s)
+    return "is simulated, but Kafka requires at least 6 s unless you lower `group.min.session.timeout.ms`";
+  return {};
+}
+
 Sentence lacked_by_product(const Board& board, std::size_t part, std::string_view param) {
   const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
   if (!params.product) return {};
   const std::string product(queue_product_names()[static_cast<std::size_t>(*params.product)]);
   if (const Duration most = longest_lease(*params.product); param == "lease" && params.lease > most) {
     const auto minutes = most / 1min;
-    return {"is simulated, but {1} allows at most {2}",
+    return {"is too long: {1} allows at most {2}",
             {product,
              minutes % 60 == 0 ? std::to_string(minutes / 60) + " h" : std::to_string(minutes) + " min"}};
   }
   if (const Duration most = longest_retention(*params.product);
       (param == "time_to_live" && params.time_to_live > most) ||
       (param == "dead_letter_retention" && params.dead_letter_retention > most))
-    return {"is simulated, but {1} allows at most {2}", {product, std::to_string(most / 24h) + " d"}};
-  if (param == "session_timeout" && kind_of_queues(params).has_positions && params.session_timeout < 6s)
-    return "is simulated, but Kafka requires at least 6 s unless you lower `group.min.session.timeout.ms`";
+    return {"is too long: {1} allows at most {2}", {product, std::to_string(most / 24h) + " d"}};
+  if (param == "deduplication_window" && product == "sqs-fifo" && params.drops_repeats_for != 5min)
+    return "is always 5 min on sqs-fifo; to stop a later duplicate, check IDs in the handler";
   if (param == "max_attempts" && params.tries != INT64_MAX && !params.dead_letter_queue &&
       limit_needs_dead_letters(*params.product))
-    return {
-        "is simulated, but {1} limits attempts only with a dead-letter queue; set \"dead_letter_queue\" to "
-        "true",
-        {product}};
+    return {"needs a dead-letter queue on {1}; set \"dead_letter_queue\" to true", {product}};
   if (!queue_product_lacks(*params.product, param)) return {};
-  return {"is simulated, but {1} has no such setting", {product}};
+  return {"is not a setting of {1}; remove it, or remove \"product\" to model a broker of your own",
+          {product}};
 }
 
 }  // namespace ackboard

@@ -19,7 +19,10 @@ struct HandlerDoubt {
 };
 std::vector<HandlerDoubt> doubts_about_handlers(const Board& board, const Part& worker);
 void add_worker_params(std::vector<ParamSpec>& all);
-Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_view param);  // PartKind::lacks
+// For PartKind::rejects and PartKind::assumes.
+Sentence belongs_to_store(const Board& board, std::size_t part, std::string_view param);
+Sentence rejected_by_worker(const Board& board, std::size_t part, std::string_view param);
+Sentence assumed_of_runtime(const Board& board, std::size_t part, std::string_view param);
 void adapt_consumer(Board& board, PartId part);
 // Fills Board::handlers, without their steps. This runs before any check.
 void add_handlers(Board& board, std::vector<BoardProblem>& problems);

@@ -107,6 +107,7 @@ const StoreKind payment_provider_store{part_kind<ConsumerParams, ConsumerState>(
         "When the provider runs the handler, a rollback undoes its charge. No rollback of yours undoes a "
         "charge at a real provider.",
     .params = provider_params,
+    .rejects = belongs_to_store,
     .defaults = [] { return std::any(provider_defaults()); },
     .adapt = adapt_consumer,
     .check = check_provider,
@@ -137,7 +138,8 @@ const PartKind worker_part = part_kind<ConsumerParams, ConsumerState>({
                "services and publish.",
     .role = Role::consumer,
     .params = worker_params,
-    .lacks = refused_by_runtime,
+    .rejects = rejected_by_worker,
+    .assumes = assumed_of_runtime,
     .defaults = [] { return std::any(worker_defaults()); },
     .adapt = adapt_consumer,
     .check = check_consumer,

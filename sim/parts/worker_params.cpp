@@ -74,7 +74,23 @@ void add_worker_params(std::vector<ParamSpec>& all) {
        .source = "the simplest consumer has one handler"}));
 }
 
-Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_view param) {
+Sentence belongs_to_store(const Board& board, std::size_t part, std::string_view param) {
+  const bool is_of_table = param == "unique_record" || param == "record_kept_for";
+  if (!is_of_table && param != "isolation") return {};
+  const Part& own = board.parts[part];
+  if (own.role == Role::called)
+    return "is not a setting of a part that a worker calls; put it on the database, or use \"keys_kept_for\"";
+  const auto is_own = [part](const KeySpace& each) { return index(each.keeper) == part; };
+  if (is_of_table && std::ranges::any_of(board.key_spaces, is_own)) return {};
+  for (const BoardHandler& handler : board.handlers_of(own)) {
+    const Part& keeper = board.record_keeper(handler);
+    if (&keeper != &own && (is_of_table || keeper.kind->is_transactional))
+      return {"belongs on `{1}`, which keeps this worker's records", {keeper.drafted}};
+  }
+  return {};
+}
+
+Sentence assumed_of_runtime(const Board& board, std::size_t part, std::string_view param) {
   const auto& params = std::any_cast<const ConsumerParams&>(board.parts[part].params);
   const auto is_powertools = [](const NamedHandler& each) { return each.handler.preset == "powertools"; };
   if ((param == "handler" && params.handler.preset == "powertools") ||
@@ -85,13 +101,19 @@ Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_vi
       params.rest_of_batch == RestOfBatch::report)
     return "assumes that the function stops at a failed message and reports the rest too; set "
            "\"rest_of_batch\" to what your code does";
-  if (param != "product" || !params.runtime) return {};
-  if (params.timeout > 30min)
+  if (param == "product" && params.runtime && params.timeout > 30min)
     return "is simulated, but AWS allows a timeout of at most 30 min, or 90 min on Managed Instances";
+  return {};
+}
+
+Sentence rejected_by_worker(const Board& board, std::size_t part, std::string_view param) {
+  const auto& params = std::any_cast<const ConsumerParams&>(board.parts[part].params);
+  if (param != "product" || !params.runtime) return belongs_to_store(board, part, param);
+  if (params.timeout > 90min) return "allows a `timeout` of at most 90 min, even on Managed Instances";
   for (const LinkId link : board.parts[part].input_links()) {
     const auto& broker = board.params<BrokerParams>(board.links[index(link)].server);
     if (kind_of_queues(broker).is_timed() && params.timeout > broker.lease)
-      return "is simulated, but AWS rejects a timeout that is longer than the queue's visibility timeout";
+      return "needs a `timeout` of at most the queue's `lease`, or AWS rejects the trigger";
   }
   return {};
 }

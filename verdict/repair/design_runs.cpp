@@ -1,6 +1,7 @@
 #include "verdict/repair/design_runs.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "io/counterexample/counterexample.hpp"
 #include "verdict/repair/carry_over.hpp"
@@ -17,8 +18,10 @@ bool is_rejected_by_product(const Variant& variant, const std::string& part_name
   const std::optional<PartId> id = variant.board.find_part(part_name);
   const Node* stated = variant.document.find("board")->find(part_name);
   if (!id || stated == nullptr || stated->find(param) == nullptr) return false;
-  const auto lacks = variant.board.parts[index(*id)].kind->lacks;
-  return lacks != nullptr && !lacks(variant.board, index(*id), param).empty();
+  const PartKind& kind = *variant.board.parts[index(*id)].kind;
+  return std::ranges::any_of(std::array{kind.rejects, kind.assumes}, [&](PartKind::ParamRemark remark) {
+    return remark != nullptr && !remark(variant.board, index(*id), param).empty();
+  });
 }
 
 bool is_newly_rejected(const Variant& before, const Variant& after) {

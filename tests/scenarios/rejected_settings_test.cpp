@@ -1,0 +1,93 @@
+// Settings that the real system cannot have, and runs that only the event limit ends.
+#include <string>
+
+#include "tests/support/boards.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/searches.hpp"
+
+namespace ackboard::testing::rejected_settings_test {
+namespace {
+
+constexpr const char* kShop = R"({"version": 1, "name": "shop",
+  "board": {"shop": {"kind": "producer", "jobs": 1}, "queue": {"kind": "broker", "product": "sqs-standard"},
+    "worker": {"kind": "worker", "handler": "id_check"}, "db": {"kind": "database"}},
+  "links": [{"from": "shop", "to": "queue", "protocol": "sqs"}, {"from": "queue", "to": "worker", "protocol": "sqs"},
+    {"from": "worker", "to": "db", "protocol": "sql"}],
+  "goals": {"duplicates": "none", "lost_writes": "none"}})";
+
+// Its worker retries without a delay.
+constexpr const char* kOutage = R"({"version": 1, "name": "outage",
+  "board": {"shop": {"kind": "producer", "jobs": 5}, "queue": {"kind": "broker", "product": "rabbitmq-3.13-classic"},
+    "worker": {"kind": "worker", "handler": "id_check"}, "db": {"kind": "database"}},
+  "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
+    {"from": "worker", "to": "db", "protocol": "sql"}],
+  "faults": [{"kind": "crash", "part": "db", "at": "20 ms", "restart_after": "1 h"}],
+  "goals": {"duplicates": "none", "lost_writes": "none"}})";
+
+std::string shop_with(const std::string& parts) { return patched(kShop, R"({"board": {)" + parts + "}}"); }
+
+int status_of(const char* command, const std::string& scenario) {
+  return ackboard_says({command, "-"}, scenario).status;
+}
+
+}  // namespace
+
+TEST_CASE("a setting that the real part cannot have is an error for check, and prevents a pass") {
+  const auto [parts, message] = GENERATE(table<std::string, std::string>({
+      {R"("worker": {"unique_record": false})", "board.worker.unique_record: belongs on `db`"},
+      {R"("worker": {"record_kept_for": "1 h"})", "board.worker.record_kept_for: belongs on `db`"},
+      {R"("worker": {"isolation": "serializable"})", "board.worker.isolation: belongs on `db`"},
+      {R"("queue": {"deduplication_window": "1 h"})", "is not a setting of sqs-standard"},
+      {R"("queue": {"product": "sqs-fifo", "deduplication_window": "1 d"})", "is always 5 min on sqs-fifo"},
+      {R"("queue": {"lease": "13 h"})", "sqs-standard allows at most 12 h"},
+      {R"("worker": {"product": "aws-lambda", "timeout": "40 s"})", "at most the queue's `lease`"},
+  }));
+  const std::string scenario = shop_with(parts);
+  const Answer check = ackboard_says({"check", "-"}, scenario);
+  INFO(parts << '\n' << check.error);
+  CHECK(check.status == 2);
+  CHECK(check.error.contains(message));
+  CHECK(status_of("run", scenario) == 3);
+  CHECK(ackboard_says({"search", "-", "--faults", "1"}, scenario).status == 3);
+}
+
+TEST_CASE("the same settings pass where they belong") {
+  const std::string parts = GENERATE(as<std::string>(), R"("db": {"record_kept_for": "1 h"})",
+                                     R"("queue": {"product": "sqs-fifo", "deduplication_window": "5 min"})",
+                                     R"("queue": {"lease": "12 h"})");
+  INFO(parts);
+  CHECK(status_of("check", shop_with(parts)) == 0);
+  CHECK(status_of("run", shop_with(parts)) == 0);
+}
+
+TEST_CASE("a worker without a database keeps its own records") {
+  const std::string scenario = patched(kShop, R"({"board": {"db": null, "worker": {"record_kept_for": "1 h"}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "sqs"}, {"from": "queue", "to": "worker", "protocol": "sqs"}]})");
+  CHECK(status_of("check", scenario) == 0);
+}
+
+TEST_CASE("a rejected setting affects only its variant, and hides no failure") {
+  const std::string scenario = patched(kShop, R"({"variants": {"right": {},
+    "wrong": {"board": {"worker": {"unique_record": false}}},
+    "broken": {"board": {"worker": {"unique_record": false, "handler": ["effect", "ack"]}},
+               "goals": {"completion_time": "< 1 ms"}}}})");
+  CHECK(ackboard_says({"run", "-", "--variant", "right"}, scenario).status == 0);
+  CHECK(ackboard_says({"run", "-", "--variant", "wrong"}, scenario).status == 3);
+  CHECK(ackboard_says({"run", "-", "--variant", "broken"}, scenario).status == 1);
+}
+
+TEST_CASE("the event limit during a finite fault is inconclusive, and names the setting", "[large]") {
+  const Answer run = ackboard_says({"run", "-"}, kOutage);
+  CHECK(run.status == 3);
+  CHECK(run.out.contains("board.worker.requeue_after"));
+  CHECK(status_of("run", patched(kOutage, R"({"board": {"worker": {"requeue_after": "1 s"}}})")) == 0);
+}
+
+TEST_CASE("the event limit excuses neither an endless fault nor a goal that is already missed", "[large]") {
+  CHECK(status_of("run", patched(kOutage, R"({"goals": {"completion_time": "< 1 s"}})")) == 1);
+  CHECK(status_of("run", patched(kOutage, R"({"faults": [
+    {"kind": "crash", "part": "db", "at": "20 ms", "restart_after": "never"}]})")) == 1);
+}
+
+}  // namespace ackboard::testing::rejected_settings_test
