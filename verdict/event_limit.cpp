@@ -4,14 +4,15 @@
 
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
-#include "sim/search/search.hpp"
+#include "verdict/search/forced_faults.hpp"
 
 namespace ackboard {
 namespace {
 
+constexpr Duration kShort = 1s;
+
 // Returns the longest of the original durations.
 Duration shorten_finite_faults(Board& board) {
-  constexpr Duration kShort = 1s;
   Duration longest{};
   for (Fault& fault : board.faults) {
     if (fault.question != Question::asking_again && fault.amount != kEndless) {
@@ -31,7 +32,7 @@ Duration shorten_finite_faults(Board& board) {
 bool ends_during_finite_fault(const Variant& variant, const RunReport& report) {
   Board board = variant.board;
   const Duration longest = shorten_finite_faults(board);
-  if (longest <= 1s) return false;
+  if (longest <= kShort) return false;
   const Outcome brief = run_without_fingerprint(board, report.seed, {}).outcome;
   return brief.ending != Ending::event_limit && report.outcome.ended_at < later(brief.ended_at, longest);
 }
@@ -44,8 +45,6 @@ bool may_still_be_met(const GoalResult& result, Time now) {
   return goals_on_harm({goal}, Ending::until) == 0 && (!goal.most || so_far <= *goal.most);
 }
 
-}  // namespace
-
 std::string advice_on_retries(const Board& board) {
   std::vector<std::string> settings;
   for (const Part& part : board.parts) {
@@ -56,6 +55,29 @@ std::string advice_on_retries(const Board& board) {
                           : "delay the retries with " + listed(settings);
 }
 
+std::string doubt_about_cut(const Board& board, Time end) {
+  return "a run reached the simulator's event limit at " + rounded_text(end - kStart) +
+         ", before a fault was over; " + advice_on_retries(board);
+}
+
+// Returns the time at which the limit ended the run. With short faults, it ends after the last has begun.
+std::optional<Time> cut_during_fault(RunJudge& judge, const Schedule& faults) {
+  Schedule brief = faults;
+  Duration longest{};
+  for (Injection& fault : brief) {
+    if (fault.point.question == Question::asking_again || fault.amount == kEndless) continue;
+    longest = std::max(longest, fault.amount);
+    fault.amount = std::min(fault.amount, kShort);
+  }
+  if (longest <= kShort || !judge.judge(faults) || judge.last_ending() != Ending::event_limit)
+    return std::nullopt;
+  const Time end = judge.simulation().now();
+  if (!judge.judge(brief) || judge.last_ending() == Ending::event_limit) return std::nullopt;
+  return end < later(judge.simulation().now(), longest) ? std::optional(end) : std::nullopt;
+}
+
+}  // namespace
+
 std::optional<std::string> excuse_event_limit(const Variant& variant, RunReport& report) {
   const auto is_open = [&](const GoalResult& each) {
     return may_still_be_met(each, report.outcome.ended_at);
@@ -65,8 +87,22 @@ std::optional<std::string> excuse_event_limit(const Variant& variant, RunReport&
     return std::nullopt;
   for (GoalResult& each : report.goals) each.met = true;
   report.met = true;
-  return "the run reached the simulator's event limit at " + rounded_text(report.outcome.ended_at - kStart) +
-         ", before a fault was over; " + advice_on_retries(variant.board);
+  return doubt_about_cut(variant.board, report.outcome.ended_at);
+}
+
+void excuse_event_limit(const Variant& variant, const SearchOptions& options, SearchResult& result,
+                        std::vector<std::string>& doubts) {
+  if (!result.endless || result.breaks.empty()) return;
+  RunJudge judge(variant.board, variant.goals, options);
+  const MissedGoals harm = goals_on_harm(variant.goals, Ending::until);
+  std::optional<Time> end;
+  std::erase_if(result.breaks, [&](const Break& found) {
+    if ((found.bit & harm) != 0 || is_forced(variant.board, options, found.faults)) return false;
+    const std::optional<Time> cut = cut_during_fault(judge, found.faults);
+    if (cut) end = cut;
+    return cut.has_value();
+  });
+  if (end && result.breaks.empty()) doubts.push_back(doubt_about_cut(variant.board, *end));
 }
 
 }  // namespace ackboard

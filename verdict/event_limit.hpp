@@ -4,17 +4,20 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "io/scenario/scenario.hpp"
 #include "sim/report.hpp"
+#include "sim/search/search.hpp"
 
 namespace ackboard {
-
-// Says which setting would keep the retries within the event limit, as the end of a sentence.
-std::string advice_on_retries(const Board& board);
 
 // Applies if the event limit ended the run while a finite fault lasted, and only that cut made it miss goals.
 // Marks those goals as met, and returns why the run is inconclusive.
 std::optional<std::string> excuse_event_limit(const Variant& variant, RunReport& report);
+
+// Removes the counterexamples that fail only in that way. If that leaves none, it adds a doubt.
+void excuse_event_limit(const Variant& variant, const SearchOptions& options, SearchResult& result,
+                        std::vector<std::string>& doubts);
 
 }  // namespace ackboard

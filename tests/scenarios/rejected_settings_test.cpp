@@ -84,6 +84,14 @@ TEST_CASE("the event limit during a finite fault is inconclusive, and names the 
   CHECK(status_of("run", patched(kOutage, R"({"board": {"worker": {"requeue_after": "1 s"}}})")) == 0);
 }
 
+TEST_CASE("a search is inconclusive if only the event limit ends an assumed outage", "[large]") {
+  const Answer search = ackboard_says(
+      {"search", "-", "--kinds", "crash"},
+      patched(kOutage, R"({"board": {"shop": {"jobs": 1}}, "search": {"assume": {"outage": "1 h"}}})"));
+  CHECK(search.status == 3);
+  CHECK(search.out.contains("requeue_after"));
+}
+
 TEST_CASE("the event limit excuses neither an endless fault nor a goal that is already missed", "[large]") {
   CHECK(status_of("run", patched(kOutage, R"({"goals": {"completion_time": "< 1 s"}})")) == 1);
   CHECK(status_of("run", patched(kOutage, R"({"faults": [

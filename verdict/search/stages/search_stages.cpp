@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "verdict/event_limit.hpp"
 #include "verdict/run_doubts.hpp"
 #include "verdict/search/expiring_loops.hpp"
 #include "verdict/search_doubts.hpp"
@@ -81,6 +82,7 @@ SearchResult SearchStages::judge(const SearchStage& stage, const SearchOptions& 
                                  const Searcher& searcher) {
   JudgedSearch found = search_with_duplicates(*stage.variant, with, searcher);
   judge_expiring_loops(*stage.variant, with, found.result, found.doubts);
+  excuse_event_limit(*stage.variant, with, found.result, found.doubts);
   doubt_cut_off_runs(*stage.variant, with, found.result, found.doubts);
   SearchResult result = found.result;
   if (result.endless && result.breaks.empty() && found.doubts.empty())
