@@ -69,7 +69,8 @@ std::optional<Time> cut_during_fault(RunJudge& judge, const Schedule& faults) {
     longest = std::max(longest, fault.amount);
     fault.amount = std::min(fault.amount, kShort);
   }
-  if (longest <= kShort || !judge.judge(faults) || judge.last_ending() != Ending::event_limit)
+  constexpr Duration kShortestStorm = 1min;  // spares most counterexamples two more runs
+  if (longest < kShortestStorm || !judge.judge(faults) || judge.last_ending() != Ending::event_limit)
     return std::nullopt;
   const Time end = judge.simulation().now();
   if (!judge.judge(brief) || judge.last_ending() == Ending::event_limit) return std::nullopt;
@@ -92,7 +93,7 @@ std::optional<std::string> excuse_event_limit(const Variant& variant, RunReport&
 
 void excuse_event_limit(const Variant& variant, const SearchOptions& options, SearchResult& result,
                         std::vector<std::string>& doubts) {
-  if (!result.endless || result.breaks.empty()) return;
+  if (result.breaks.empty()) return;
   RunJudge judge(variant.board, variant.goals, options);
   const MissedGoals harm = goals_on_harm(variant.goals, Ending::until);
   std::optional<Time> end;

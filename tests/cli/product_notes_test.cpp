@@ -9,21 +9,20 @@
 namespace ackboard::testing::product_notes_test {
 namespace {
 
-// The notes of `check` on a board whose broker limits the delivery attempts and also has these members.
-std::string notes_with(const std::string& members) {
+// The messages of `check` on a board whose broker limits the delivery attempts and also has these members.
+std::string notes_with(const std::string& members, int status = 0) {
   const std::string scenario = patched(finding("engine/sqs-tries-without-dead-letters"),
                                        R"({"variants": null, "board": {"b": {)" + members + "}}}");
   const Answer answer = ackboard_says({"check", "-"}, scenario);
-  CHECK(answer.status == 0);
+  CHECK(answer.status == status);
   return answer.error;
 }
 
 }  // namespace
 
-TEST_CASE("notes say what a product cannot do, and nothing else") {
+TEST_CASE("check says what a product cannot do, and nothing else") {
   for (const std::string product : {"sqs-standard", "sqs-fifo", "pubsub"})
-    CHECK(
-        says(notes_with(R"("product": ")" + product + '"'), "limits attempts only with a dead-letter queue"));
+    CHECK(says(notes_with(R"("product": ")" + product + '"', 2), "needs a dead-letter queue on " + product));
   CHECK(notes_with(R"("dead_letter_queue": true)").empty());
   CHECK(notes_with(R"("tries": "unlimited")").empty());
   CHECK(notes_with(R"("product": "redis-streams", "drops_repeats_for": "1 min")").empty());

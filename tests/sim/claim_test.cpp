@@ -180,9 +180,11 @@ TEST_CASE("a claim that is probably not what its author meant gets a note") {
   CHECK_THAT(notes(guarded(kPlaces[2], R"("effect", "ack")", R"("replicas": 2)")),
              Contains("no other process sees them"));
   CHECK_THAT(notes(handler(R"({"step": "effect", "to": "redis"}, "ack")")), Contains("stays counted"));
-  CHECK_THAT(notes(R"("endpoint": {"product": "aws-lambda", "timeout": "1 h"})"), Contains("at most 30 min"));
+  CHECK_THAT(notes(R"("endpoint": {"product": "aws-lambda", "timeout": "1 h"}, "sender": {"lease": "2 h"})"),
+             Contains("at most 30 min"));
+  CHECK_THAT(notes(R"("endpoint": {"product": "aws-lambda", "timeout": "2 h"})"), Contains("at most 90 min"));
   CHECK_THAT(notes(R"("endpoint": {"product": "aws-lambda", "timeout": "1 min"})"),
-             Contains("visibility timeout"));
+             Contains("at most the queue's `lease`"));
   CHECK_THAT(notes(guarded(kPlaces[0])), !Contains("claim"));
 }
 
