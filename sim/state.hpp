@@ -460,7 +460,7 @@ struct State {
   RowVector<std::uint32_t> unsettled;  // the same: how many of it consumers hold, where that is limited
   RowVector<StagedRow> staged;
   RowVector<std::uint32_t> next_consumer;  // of each queue: ordinal among its links of who is served next
-  RowVector<Time> held_until;              // by queue, once a fault has kept the new messages out of one
+  RowVector<Time> held_until;              // as `ready`, once a fault has kept the new messages out of one
   RowVector<PartitionRow> partitions;      // as `ready`
   RowVector<MemberRow> members;            // by link
   RowVector<PositionRow> positions;        // of each link, one for each partition

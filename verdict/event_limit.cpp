@@ -86,7 +86,10 @@ std::optional<std::string> excuse_event_limit(const Variant& variant, RunReport&
   if (report.outcome.ending != Ending::event_limit || report.met || report.interrupted ||
       !std::ranges::all_of(report.goals, is_open) || !ends_during_finite_fault(variant, report))
     return std::nullopt;
-  for (GoalResult& each : report.goals) each.met = true;
+  for (GoalResult& each : report.goals) {
+    each.goal.is_implied = each.goal.is_implied || !each.met;  // so that no report shows it as passed
+    each.met = true;
+  }
   report.met = true;
   return doubt_about_cut(variant.board, report.outcome.ended_at);
 }

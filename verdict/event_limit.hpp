@@ -13,7 +13,7 @@
 namespace ackboard {
 
 // Applies if the event limit ended the run while a finite fault lasted, and only that cut made it miss goals.
-// Marks those goals as met, and returns why the run is inconclusive.
+// Leaves those goals out, and returns why the run is inconclusive.
 std::optional<std::string> excuse_event_limit(const Variant& variant, RunReport& report);
 
 // Removes the counterexamples that fail only in that way. If that leaves none, it adds a doubt.

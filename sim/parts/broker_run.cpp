@@ -207,12 +207,19 @@ ACKBOARD_INLINE void Broker::enter_queue(MessageId message) {
   if (!simulation_.asks(Question::travelling, part_id_) || !hold_in_queue(message)) join_queue(message);
 }
 
-// In a queue that keeps its order, the later messages wait behind the one that a fault holds.
+ACKBOARD_INLINE std::uint32_t Broker::partition_of(const MessageRow& row) {
+  if (kind_.partition_of != nullptr) return kind_.partition_of(*this, row);
+  const std::uint32_t partitions = queue_row(row.queue).partitions;
+  return params_.message_groups ? (ordering_key(simulation_.board(), row.job) - 1) % partitions
+                                : partitions - 1;
+}
+
+// In a partition or a group that keeps its order, the later messages wait behind the one that a fault holds.
 [[gnu::noinline]] bool Broker::hold_in_queue(MessageId message) {
   MessageRow& row = message_row(message);
   const std::vector<LinkId>& links = queue_row(row.queue).consumers;
-  simulation_.state().held_until.resize(simulation_.board().queues.size());
-  Time& held_until = simulation_.state().held_until[index(row.queue)];
+  simulation_.state().held_until.resize(simulation_.board().partitions);
+  Time& held_until = simulation_.state().held_until[queue_row(row.queue).first_partition + partition_of(row)];
   Time end = held_until;
   for (const LinkId link : links) {
     const Simulation::Verdict slow =
@@ -225,8 +232,9 @@ ACKBOARD_INLINE void Broker::enter_queue(MessageId message) {
     break;
   }
   if (end == kStart || end < simulation_.now()) return false;
-  if (params_.message_groups || !simulation_.board().links[index(links.front())].loses_one_alone)
-    held_until = end;
+  const bool keeps_order = params_.product ? promises_order(*params_.product)
+                                           : !simulation_.board().links[index(links.front())].loses_one_alone;
+  if (params_.message_groups || keeps_order) held_until = end;
   hold_back(message, end - simulation_.now(), true);
   return true;
 }
@@ -256,14 +264,9 @@ ACKBOARD_INLINE void Broker::enter_queue(MessageId message) {
 
 ACKBOARD_INLINE void Broker::join_queue(MessageId message) {
   MessageRow& row = message_row(message);
-  const QueueId queue = row.queue;
   row.place = static_cast<std::uint32_t>(simulation_.state().places.size());
   simulation_.state().places.push_back(message);
-  std::uint32_t partition = queue_row(queue).partitions - 1;
-  if (params_.message_groups)
-    partition = (ordering_key(simulation_.board(), row.job) - 1) % queue_row(queue).partitions;
-  if (kind_.partition_of != nullptr) partition = kind_.partition_of(*this, row);
-  row.partition = static_cast<std::uint8_t>(partition);
+  row.partition = static_cast<std::uint8_t>(partition_of(row));
   begin_to_wait(message);
 }
 

@@ -96,6 +96,7 @@ class Broker {
   [[nodiscard]] bool outlives_crash(const MessageRow& row) const;
   EntryId store(SubmissionId submission, const Destination& destination, QueueId queue, std::uint32_t copy,
                 EntryId cause);
+  std::uint32_t partition_of(const MessageRow& row);
   void join_queue(MessageId message);
   void enter_queue(MessageId message);
   bool hold_in_queue(MessageId message);

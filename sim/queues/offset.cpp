@@ -353,6 +353,15 @@ Group group_of(Broker& broker, const Event& event) {
   return {broker, broker.simulation().board().links[index(event.link)].queue};
 }
 
+// How many other types of message the queue takes before this one's. Each takes its own turn.
+std::uint32_t earlier_types(const Board& board, const MessageRow& message) {
+  const auto is_of_queue = [&message](const Route& route) {
+    return std::ranges::contains(route.takers, message.queue, &Route::Taker::queue);
+  };
+  return static_cast<std::uint32_t>(
+      std::ranges::count_if(std::span(board.routes).first(index(message.route)), is_of_queue));
+}
+
 }  // namespace
 
 // The hash of Kafka's Java client, murmur2: one key, one partition.
@@ -391,7 +400,9 @@ const QueueKind offset_queue{
       const auto partitions = static_cast<std::uint32_t>(broker.params().partitions);
       if (partitions == 1) return 0;
       if (broker.params().partition_by == PartitionBy::turn)
-        return (message.copy + job_number(message.job) - 2) % partitions;
+        return (message.copy + job_number(message.job) - 2 +
+                earlier_types(broker.simulation().board(), message)) %
+               partitions;
       std::array<char, 12> digits{};
       const auto end = std::to_chars(digits.data(), digits.data() + digits.size(),
                                      ordering_key(broker.simulation().board(), message.job))

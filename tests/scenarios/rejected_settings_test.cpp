@@ -78,8 +78,10 @@ TEST_CASE("a rejected setting affects only its variant, and hides no failure") {
 }
 
 TEST_CASE("the event limit during a finite fault is inconclusive, and names the setting", "[large]") {
-  const Answer run = ackboard_says({"run", "-"}, kOutage);
+  const Answer run =
+      ackboard_says({"run", "-"}, patched(kOutage, R"({"goals": {"completion_time": "< 2 h"}})"));
   CHECK(run.status == 3);
+  CHECK_FALSE(run.out.contains("under 2 h"));  // the run has not shown that it passes
   CHECK(run.out.contains("board.worker.requeue_after"));
   CHECK(status_of("run", patched(kOutage, R"({"board": {"worker": {"requeue_after": "1 s"}}})")) == 0);
 }

@@ -89,6 +89,36 @@ TEST_CASE("a message that waits in its queue is overtaken there only if the queu
     "links": [{"from": ["web", "packers"], "to": "bus", "protocol": "http1"},
               {"from": "bus", "to": "shipping", "protocol": "http1"}]})");
   CHECK(fails_under_slow_faults(with_leases));
+  CHECK_FALSE(fails_under_slow_faults(
+      patched(with_leases, R"({"board": {"bus": {"redelivery": null, "product": "redis-streams"}}})")));
+}
+
+TEST_CASE("a round robin can put two messages of one job into different partitions") {
+  const std::string by_key = patched(kTwoEvents, R"({"board": {"web": {"topic": "order/paid"},
+    "packers": {"delay": "20 s", "topic": "order/packed"},
+    "bus": {"product": "kafka", "max_attempts": null, "partitions": 2, "begins_at": "earliest"},
+    "shipping": {"replicas": 2, "handlers": {"paid": null, "packed": null,
+      "order/paid": [{"step": "status", "from": "new", "becomes": "paid"}, "ack"],
+      "order/packed": [{"step": "status", "from": "paid", "becomes": "shipped"}, "ack"]}},
+    "db": {"kind": "database"}},
+    "links": [{"from": ["web", "packers"], "to": "bus", "protocol": "kafka"},
+              {"from": "bus", "to": "shipping", "protocol": "kafka"}, {"from": "shipping", "to": "db", "protocol": "sql"}]})");
+  const auto status_of = [](const std::string& scenario) {
+    return ackboard_says({"search", "-", "--faults", "1", "--kinds", "slow"}, scenario).status;
+  };
+  CHECK(status_of(by_key) == 0);
+  CHECK(status_of(patched(by_key, R"({"board": {"bus": {"partition_by": "turn"}}})")) == 1);
+}
+
+TEST_CASE("a message that waits in its queue holds up only its own group") {
+  const Answer run = ackboard_says({"run", "-"}, R"({"version": 1, "name": "groups",
+    "board": {"web": {"kind": "producer", "jobs": 4}, "worker": {"kind": "worker"},
+      "queue": {"kind": "broker", "product": "sqs-fifo", "message_groups": 4}},
+    "links": [{"from": "web", "to": "queue", "protocol": "sqs"}, {"from": "queue", "to": "worker", "protocol": "sqs"}],
+    "faults": [{"kind": "slow", "link": "queue->worker", "what": "delivery", "job": 1, "by": "50 s", "in_queue": true}],
+    "goals": {"latency_p50": "< 1 s", "completion_time": "> 50 s"}})");
+  INFO(run.out << run.error);
+  CHECK(run.status == 0);
 }
 
 TEST_CASE("a fault in a file holds a message in its queue, without a redelivery") {

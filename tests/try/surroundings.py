@@ -43,6 +43,32 @@ class Surroundings(Workspace):
 
 
 class Home(Surroundings):
+    def test_a_folder_that_cannot_be_removed_is_no_change(self):
+        for name in (".m2/repository/own.jar", ".cache/pip/index", ".ssh/key"):
+            (self.home / name).parent.mkdir(parents=True)
+            (self.home / name).write_text("mine")
+        (self.folder / "tidy.py").write_text("""import contextlib, os, pathlib
+folder = pathlib.Path.home() / "spool/out"
+folder.mkdir(parents=True)
+os.removedirs(folder)
+with contextlib.suppress(OSError):
+    os.rename(pathlib.Path.home() / ".cache", pathlib.Path.home() / "old")""")
+        endpoint = shutil.copy(GUESTS.parents[2] / "examples/webhook_mended.py", self.folder)
+        self.run_try(0, "--webhook", "/webhook", "--parallel", "2", "--quick", "--jobs", "1", "--migrate",
+                     "python3 tidy.py", "--env", "SHOP_DB=shop.db", "--", "python3", endpoint)
+        self.probe(PROBED, "if once(): import tidy", "--keep-files", self.kept)
+        self.assertEqual([(self.home / each).read_text() for each in (".m2/repository/own.jar", ".cache/pip/index")],
+                         ["mine"] * 2)
+        self.assertEqual(list(self.kept.rglob("key")), [])
+
+    def test_neither_an_empty_lock_nor_the_settings_of_a_tool_change(self):
+        for name, text in ((".gradle/gradle.properties", "mine"), ("run/shop.lock", "")):
+            (self.home / name).parent.mkdir()
+            (self.home / name).write_text(text)
+            self.start(*JOB, "--probe", *RUN, ALWAYS=f"(Path.home() / '{name}').write_text('new')")
+            self.assertRegex(self.trial.communicate()[0], "PROBE|denied")
+            self.assertEqual((self.home / name).read_text(), text)
+
     def test_new_files_stay_in_the_trial_and_only_a_known_cache_changes(self):
         for name in (".cache/pip/index", ".cache/shop/index", "bank/outgoing/old"):
             (self.home / name).parent.mkdir(parents=True)
@@ -135,6 +161,18 @@ class Temporary(Surroundings):
         for _ in range(2):
             self.probe(PROBED, f"if once(): [open(each, 'x').close() for each in {paths}]")
             self.assertEqual([each for each in paths if os.path.exists(each)], [])
+
+    def test_a_name_that_the_trial_has_given_up_is_protected_again(self):
+        path = self.spool / "shop.pid"
+        self.start(*JOB, "--probe", *RUN, ALWAYS=f"""if once():
+    path = Path('{path}'); path.touch(); path.unlink(); pause(); path.write_text('trial')""")
+        self.until_paused()
+        time.sleep(0.02)  # a file's birth has the resolution of the kernel's tick
+        path.write_text("mine")
+        self.give_to_user(path)
+        self.resume()
+        self.trial.communicate()
+        self.assertEqual(path.read_text(), "mine")
 
     def test_the_next_trial_removes_only_what_a_killed_one_has_left(self):
         def start_paused(*names):

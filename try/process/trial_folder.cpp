@@ -25,8 +25,8 @@ std::string& parent_of_trial_folders() {
   return folder;
 }
 
-std::set<const std::set<std::string>*>& open_entry_lists() {
-  static std::set<const std::set<std::string>*> lists;
+std::set<const TemporaryEntries*>& open_entry_lists() {
+  static std::set<const TemporaryEntries*> lists;
   return lists;
 }
 
@@ -90,31 +90,38 @@ std::set<std::string> abandoned_trial_folders() {
 }
 
 TemporaryEntries::TemporaryEntries(const std::string& trial_folder) : list_(trial_folder + kEntryList) {
-  open_entry_lists().insert(&all_);
+  open_entry_lists().insert(this);
 }
 
-TemporaryEntries::~TemporaryEntries() { open_entry_lists().erase(&all_); }
+TemporaryEntries::~TemporaryEntries() { open_entry_lists().erase(this); }
 
 void TemporaryEntries::add(const std::string& path) {
   constexpr std::chrono::seconds kLongestCall{5};
   append_entry(list_, std::chrono::system_clock::now().time_since_epoch() + kLongestCall, path);
-  all_.insert(path);
-  unconfirmed_.insert(path);
+  all_[path].reset();
+  unconfirmed_[path] = birth_of(path);
 }
 
 void TemporaryEntries::confirm() {
   constexpr std::size_t kMostUnconfirmed = 64;  // the others were removed again, or their call has failed
-  std::erase_if(unconfirmed_, [this](const std::string& path) {
+  std::erase_if(unconfirmed_, [this](const auto& entry) {
+    const auto& [path, replaced] = entry;
     const std::optional<BirthTime> birth = birth_of(path);
-    if (birth) append_entry(list_, *birth, path);
-    return birth || unconfirmed_.size() > kMostUnconfirmed;
+    if (!birth || birth == replaced) return unconfirmed_.size() > kMostUnconfirmed;
+    append_entry(list_, *birth, path);
+    all_[path] = birth;
+    return true;
   });
 }
 
 bool TemporaryEntries::has(const std::string& path) {
   for (fs::path each = path; each.has_relative_path(); each = each.parent_path()) {
-    if (std::ranges::any_of(open_entry_lists(), [&](const auto* list) { return list->contains(each); }))
-      return true;
+    const auto is_listed = [&](const TemporaryEntries* list) {
+      const auto entry = list->all_.find(each);
+      return entry != list->all_.end() &&
+             (!entry->second || birth_of(each).value_or(*entry->second) == entry->second);
+    };
+    if (std::ranges::any_of(open_entry_lists(), is_listed)) return true;
   }
   return false;
 }

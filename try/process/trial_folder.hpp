@@ -2,7 +2,10 @@
 // folders.
 #pragma once
 
+#include <chrono>
 #include <exception>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -42,12 +45,15 @@ class TemporaryEntries {
   void add(const std::string& path);
   // Records the birth of the newest entries, so that no later file of the same name is taken for one.
   void confirm();
-  // Whether the path lies in an entry of any list that this process keeps.
+  // Whether the path lies in an entry of any list that this process keeps, and no other file has taken its
+  // name.
   static bool has(const std::string& path);
 
  private:
   std::string list_;
-  std::set<std::string> all_, unconfirmed_;
+  using Births = std::map<std::string, std::optional<std::chrono::nanoseconds>>;
+  Births all_;          // an unconfirmed entry has no birth
+  Births unconfirmed_;  // each with the birth of the entry that it replaces
 };
 
 // Removes the entries that this trial folder lists.

@@ -28,10 +28,8 @@ bool has_no_effect(const SystemCall& call, const std::optional<struct stat>& sta
   return call.is_exclusive || call.change == Change::create || (call.opens() && !S_ISREG(status->st_mode));
 }
 
-// Programs open their empty lock files for writing.
-bool needs_protection(const std::string& path, const SystemCall& call, const struct stat& status) {
-  if (S_ISREG(status.st_mode)) return status.st_size > 0 || !path.ends_with(".lock") || !call.opens();
-  return S_ISLNK(status.st_mode) || S_ISDIR(status.st_mode);
+bool needs_protection(const struct stat& status) {
+  return S_ISREG(status.st_mode) || S_ISLNK(status.st_mode) || S_ISDIR(status.st_mode);
 }
 
 // A program may try a place that it cannot write, and then use another.
@@ -111,7 +109,11 @@ Ruling FileRules::rule_on(const std::string& path, const SystemCall& call, const
     if (has_no_effect(call, status)) return {};
     if (status && call.change != Change::remove && call.change != Change::rename)
       view_.before_change(path, false);
-    if (call.change != Change::attributes &&
+    // Such a call fails. A program that removes its empty folders climbs up until one does.
+    const bool stays =
+        status && S_ISDIR(status->st_mode) &&
+        (view_.holds_mount(path) || (call.change == Change::remove && !names_in(view_.reach(path)).empty()));
+    if (call.change != Change::attributes && !stays &&
         (part_below_project(path) || !is_known_cache(with_real_paths(path))))
       changed_.insert(path);
     return {};
@@ -130,9 +132,8 @@ Ruling FileRules::rule_on(const std::string& path, const SystemCall& call, const
     return {};
   } else if (path.contains("/.git/")) {
     return failed_quietly(EACCES);  // a linked work tree has its index there, which `git status` refreshes
-  } else if (status ? !needs_protection(path, call, *status) ||
-                          (caller.is_isolated && is_covered(path, call.thread))
-                    : call.change == Change::create && path.ends_with("/.cache")) {
+  } else if (status ? !needs_protection(*status) || (caller.is_isolated && is_covered(path, call.thread))
+                    : call.change == Change::create && path == view_.project.home + "/.cache") {
     return {};
   } else if (status && S_ISDIR(status->st_mode) && call.change == Change::attributes) {
     return {Ruling::Action::drop};  // programs set the mode of their own folders at each start

@@ -110,7 +110,7 @@ std::expected<void, std::string> TrialProtection::check_sources() const {
 void TrialProtection::copy_changes_to(const View& other) const {
   for_outermost(files_->changed(), [&](const std::string& path) {
     const std::string there = other.inside(with_real_paths(path));
-    if (!other.owns(there)) return;
+    if (!other.owns(there) || other.holds_mount(there)) return;
     fs::remove_all(other.reach(there));
     if (entry_status(view_->reach(path))) copy_tree(view_->reach(path), other.reach(there));
   });

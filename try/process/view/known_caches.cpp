@@ -53,6 +53,8 @@ bool is_known_cache(const std::string& path) {
     return has_part(".cache/" + tool) ||
            (!chosen.empty() && is_within(path, (fs::path(chosen) / tool).string()));
   };
+  if (text.contains("/.gradle/gradle.properties") || text.contains("/.gradle/init."))
+    return false;  // settings
   return std::ranges::any_of(kToolsInCacheFolder, is_of_tool) ||
          std::ranges::any_of(kCachesInHome, has_part) ||
          std::ranges::any_of(kCachePatterns,

@@ -176,12 +176,14 @@ class OverlayView : public View {
     return "";
   }
 
+  [[nodiscard]] bool holds_mount(const std::string& path) const override {
+    return std::ranges::any_of(mounts_, [&](const auto& each) { return is_within(each.first, path); });
+  }
+
   // If this fails, the consumer's own call fails too, and gives the reason.
   void before_change(const std::string& path, bool is_moved) const override {
     const std::optional<struct stat> status = entry_status(reach(path));
-    if (!status ||
-        std::ranges::any_of(mounts_, [&](const auto& each) { return is_within(each.first, path); }))
-      return;
+    if (!status || holds_mount(path)) return;
     const std::string aside = fs::path(path).replace_filename(".ackboard-" + std::to_string(getpid()));
     try {
       if (S_ISDIR(status->st_mode) && is_moved && entry_status(path)) {

@@ -29,6 +29,8 @@ class View {
   [[nodiscard]] virtual std::string reach(const std::string& path) const = 0;
   // Whether a change to the consumer's canonical path stays in the view.
   [[nodiscard]] virtual bool owns(const std::string& path) const = 0;
+  // Whether the consumer's path is a mount of the view, or has one below it. Real files may lie behind that.
+  [[nodiscard]] virtual bool holds_mount(const std::string& /*path*/) const { return false; }
   // Call this while a change to an entry that the view owns is paused. `is_moved` means a rename or a link.
   virtual void before_change(const std::string& /*path*/, bool /*is_moved*/) const {}
   // The part of a real path that the view only links, or an empty string.
