@@ -45,7 +45,8 @@ std::string random_design(Dice& dice) {
       {R"({"tries": 5, "dead_letter_queue": true})", "amqp", "amqp"},
       {R"({"tries": 20, "time_to_live": "40 s"})", "amqp", "amqp"},
       {R"({"product": "sqs-standard", "lease": "30 s"})", "sqs", "sqs"},
-      {R"({"product": "sqs-standard", "lease": "20 s", "tries": 6})", "sqs", "sqs"},
+      {R"({"product": "sqs-standard", "lease": "20 s", "tries": 6, "dead_letter_queue": true})", "sqs",
+       "sqs"},
       {R"({"product": "jetstream", "lease": "10 s"})", "amqp", "amqp"},
       {R"({"product": "stripe-webhooks"})", "in_process", "http1"},
       {R"({"product": "kafka-java", "partitions": 2, "begins_at": "earliest"})", "kafka", "kafka"}};
