@@ -18,7 +18,7 @@ using Faults = std::vector<Injection>;
 
 auto parts_of(const FaultPoint& point) {
   return std::tuple(point.question, point.what, point.after, point.step, point.place, point.job, point.copy,
-                    point.number, point.request, point.queue);
+                    point.number, point.request, point.queue, point.route);
 }
 
 auto parts_of(const Injection& fault) { return std::tuple(parts_of(fault.point), fault.amount); }
