@@ -272,7 +272,7 @@ void NoteCollector::add_params(const Board& board, std::size_t element, std::spa
       add_value(*value, path + '.' + std::string(spec.name), ambiguity_of_price(value->text));
       continue;
     }
-    if (value == nullptr || !remark(&PartKind::rejects, spec.name).empty()) continue;  // that is no mere note
+    if (value == nullptr || !remark(&PartKind::rejects, spec.name).empty()) continue;
     Sentence why = spec.in_vain == nullptr ? Sentence{} : spec.in_vain(board, element);
     if (why.empty()) why = remark(&PartKind::assumes, spec.name);
     add_value(*value, path + '.' + std::string(spec.name), said(why));

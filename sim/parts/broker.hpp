@@ -130,7 +130,7 @@ static_assert(sizeof(BrokerState) == 56);
 
 const QueueKind& kind_of_queues(const BrokerParams& params);
 
-// What a scenario may say of it (broker_params.cpp). PartKind::params and lacks.
+// What a scenario may say of it (broker_params.cpp). PartKind::params, rejects and assumes.
 std::span<const ParamSpec> broker_params();
 Sentence lacked_by_product(const Board& board, std::size_t part, std::string_view param);
 Sentence assumed_of_broker(const Board& board, std::size_t part, std::string_view param);

@@ -109,7 +109,7 @@ Ruling FileRules::rule_on(const std::string& path, const SystemCall& call, const
     if (has_no_effect(call, status)) return {};
     if (status && call.change != Change::remove && call.change != Change::rename)
       view_.before_change(path, false);
-    // Such a call fails. A program that removes its empty folders climbs up until one does.
+    // A call that must fail is no change, such as the last one of os.removedirs().
     const bool stays =
         status && S_ISDIR(status->st_mode) &&
         (view_.holds_mount(path) || (call.change == Change::remove && !names_in(view_.reach(path)).empty()));
